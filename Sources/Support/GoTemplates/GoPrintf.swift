@@ -191,7 +191,9 @@ enum GoPrintf {
     }
 
     private func sign(_ isNegative: Bool) -> String {
-      isNegative ? "-" : plus ? "+" : space ? " " : ""
+      if isNegative { return "-" }
+      if plus { return "+" }
+      return space ? " " : ""
     }
 
     private func withZeros(_ sign: String, _ digits: String) -> String {

@@ -2,7 +2,7 @@ import Tree
 
 /// An error of Go's text/template, with the template's name and the position in it.
 package struct GoTemplateError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The mistakes in syntax that callers tell apart.
+  /// The kinds of syntax error that callers handle differently.
   package enum Kind: Hashable, Sendable {
     case other, tooDeep, unopenedBlock, hyphenInName, undefinedVariable
     case unclosedBlock
@@ -11,7 +11,8 @@ package struct GoTemplateError: Error, Hashable, Sendable, CustomStringConvertib
 
   package var description: String
   package private(set) var kind: Kind = .other
-  /// The line to correct. Go leaves out the lines of comments, and reports an open block at the end of the file.
+  /// The actual line of the mistake. Go's line number omits the lines of comments, and for an
+  /// unclosed block it is the end of the file.
   package internal(set) var sourceLine: Int?
   /// The line of a syntax error, and its message without the position.
   package private(set) var line: Int = 0

@@ -1,6 +1,6 @@
 import Tree
 
-/// One piece of an action, or the text between actions.
+/// A token of an action, or the literal text between actions.
 struct GoTemplateToken: Hashable {
   enum Kind: Hashable {
     case text, leftDelimiter, rightDelimiter, space, identifier, keyword, bool, number
@@ -14,7 +14,7 @@ struct GoTemplateToken: Hashable {
   var line: Int
   var mistake: GoTemplateError.Kind = .other
 
-  /// As messages show it.
+  /// The token as Go's error messages show it.
   var description: String {
     switch kind {
     case .end: return "EOF"
@@ -29,10 +29,11 @@ struct GoTemplateToken: Hashable {
   }
 }
 
-/// Splits a template as text/template/parse does; the first error is the last token.
+/// Tokenizes a template as text/template/parse does. Lexing stops at the first error, which becomes
+/// the last token.
 struct GoTemplateLexer {
   private let input: [Unicode.Scalar]
-  /// The byte that each scalar begins at.
+  /// The byte offset of each scalar.
   private var offsets: [Int] = []
   private var position = 0
   private var line = 1
@@ -73,7 +74,7 @@ struct GoTemplateLexer {
     }
   }
 
-  /// Reads one action; nil after an error, else whether the text behind it is trimmed.
+  /// Lexes one action. Returns whether the text after it is trimmed, or nil after an error.
   private mutating func action(_ trims: Bool) -> Bool? {
     let start = position
     let markerLength = trims ? 2 : 0
@@ -118,6 +119,7 @@ struct GoTemplateLexer {
     return starts(with: "}}") ? false : nil
   }
 
+  /// Lexes one token inside an action. Returns false after an error.
   private mutating func piece() -> Bool {
     guard position < input.count else { return stop("unclosed action") }
     let start = position
@@ -180,7 +182,7 @@ struct GoTemplateLexer {
     return true
   }
 
-  /// A field or a variable; alone, the dot or the root.
+  /// Lexes a field or a variable. Without a name, it is the dot or the root variable `$`.
   private mutating func word(from start: Int, _ kind: GoTemplateToken.Kind) -> Bool {
     if isAtTerminator {
       emit(kind == .variable ? .variable : .keyword, from: start)

@@ -1,6 +1,7 @@
 import Tree
 
-/// Lists of nodes, and the actions that hold others: `if`, `with`, `range`, `template`.
+/// Node lists, and the actions that contain them or refer to them: `if`, `with`, `range` and
+/// `template`.
 extension GoTemplateParser {
   mutating func definition() throws(GoTemplateError) {
     let token = takeNonSpace()
@@ -17,7 +18,7 @@ extension GoTemplateParser {
       GoTemplateDefinition(name: title, nodes: nodes, lastLine: tokens[next - 1].line))
   }
 
-  /// Nodes up to `end` or `else`.
+  /// Parses nodes up to `end` or `else`.
   mutating func list() throws(GoTemplateError) -> ([GoTemplateNode], Ending) {
     var nodes: [GoTemplateNode] = []
     let start: Int = max(next - 1, 0)
@@ -70,6 +71,7 @@ extension GoTemplateParser {
     return (.action(try pipeline("command", .rightDelimiter)), nil)
   }
 
+  /// Parses the rest of `{{break}}` or `{{continue}}`.
   mutating func leave(_ word: String) throws(GoTemplateError) -> GoTemplateNode {
     let token = takeNonSpace()
     guard token.kind == .rightDelimiter else { throw unexpected(token, "{{\(word)}}") }
@@ -108,6 +110,7 @@ extension GoTemplateParser {
     return .range(pipe, body: body, otherwise: otherwise)
   }
 
+  /// Parses an `else` branch, which must finish with `end`.
   mutating func lastList() throws(GoTemplateError) -> [GoTemplateNode] {
     let token = peekNonSpace
     if token.kind == .keyword, token.text == "if" || token.text == "with" {

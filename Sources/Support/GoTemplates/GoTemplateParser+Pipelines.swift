@@ -1,6 +1,6 @@
 import Tree
 
-/// Pipelines: variables that are declared, commands, and their operands.
+/// Parses pipelines: variable declarations, commands and operands.
 extension GoTemplateParser {
   mutating func pipeline(
     _ context: String, _ end: GoTemplateToken.Kind

@@ -1,13 +1,15 @@
 import Tree
 
-/// Reads templates with the grammar and the messages of text/template/parse.
+/// Parses templates with the grammar and error messages of text/template/parse.
 struct GoTemplateParser {
   let tokens: [GoTemplateToken]
   let name: String
   let text: String
+  /// The index of the next token.
   var next = 0
   var variables = ["$"]
   var rangeDepth = 0
+  /// The line on which the current action starts; 0 outside an action.
   var actionLine = 0
   var depth = 0
   var definitions: [GoTemplateDefinition] = []
@@ -65,7 +67,7 @@ struct GoTemplateParser {
 
   mutating func skipSpace() { while peek.kind == .space { next += 1 } }
 
-  /// The last token, which is the end or an error, can be taken again and again.
+  /// Consumes a token. The last token, which is the end or an error, is returned repeatedly.
   @discardableResult
   mutating func take() -> GoTemplateToken {
     let token = peek

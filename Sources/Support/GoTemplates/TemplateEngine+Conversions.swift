@@ -32,7 +32,7 @@ extension TemplateEngine {
     }
   }
 
-  /// A copy without references.
+  /// Converts to a `Value`, copying every map and list.
   package func tree(
     _ value: TemplateValue, isForJSON: Bool = false, depth: Int = 0
   ) throws(TemplateFailure) -> Value {

@@ -12,15 +12,15 @@ package final class TemplateEngine {
   /// Go's option `missingkey`.
   package enum MissingKey { case invalid, zero, error }
 
-  /// Prints a value that the real program does not hold as JSON maps and lists; nil for the default.
-  /// In its path from the root, `*` stands for an element of a list or of a range.
+  /// Formats a value that the real program holds as a Go type rather than as JSON maps and lists.
+  /// Returns nil for the default format. In `path`, `*` denotes an element of a list or a range.
   package typealias Printer = (_ value: Value, _ path: [String]) -> String?
 
   static let maximumSteps: Int = 500_000
-  /// Bytes and elements that are written, copied or compared.
+  /// The limit on bytes and elements that are written, copied or compared.
   package static let maximumWork: Int = 100_000_000
   static let maximumText: Int = 16_000_000
-  /// Nested blocks, parentheses and included templates together.
+  /// The limit on the combined nesting of blocks, parentheses and included templates.
   static let maximumNesting: Int = 300
   package static let tooDeep: String = "templates nested more than \(maximumNesting) levels deep"
   /// After this many identical calls, a recursion counts as endless. Go and Helm go far deeper before they fail.

@@ -39,7 +39,7 @@ struct GoTemplateDefinition: Sendable {
   }
 }
 
-/// A part of a template, and where it begins: in bytes from the template's beginning.
+/// A node of a template's syntax tree. Positions are byte offsets into the template.
 indirect enum GoTemplateNode: Sendable {
   case text(String, position: Int)
   case action(GoTemplatePipe)
@@ -79,7 +79,7 @@ struct GoTemplateOperand: Sendable {
     case number(Value)
     case string(String, literal: String)
     case field([String])
-    /// `$x.a.b`: the name first.
+    /// A variable with its field chain, such as `$x.a.b`. The variable's name comes first.
     case variable([String])
     case function(String)
     case pipe(GoTemplatePipe)
@@ -91,7 +91,7 @@ struct GoTemplateOperand: Sendable {
   /// A number as it was written.
   var numberText = ""
 
-  /// As the node's `String()`.
+  /// The source text, as Go's `Node.String()` returns it.
   var source: String {
     switch kind {
     case .dot: "."

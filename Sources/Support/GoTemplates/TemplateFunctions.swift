@@ -35,7 +35,8 @@ package struct NoFunctions: TemplateFunctions, Sendable {
   }
 }
 
-/// What kubectl adds. It is in this target because the executor is tested against recordings of kubectl.
+/// The function that kubectl adds. It is in this target because the executor is tested against
+/// recordings of kubectl.
 package struct KubectlFunctions: TemplateFunctions, Sendable {
   package let names: Set<String> = ["base64decode"]
 

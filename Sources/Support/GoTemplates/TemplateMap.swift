@@ -22,9 +22,9 @@ package final class TemplateMap {
   }
 
   package let type: GoType
-  /// What a struct prints.
+  /// A struct's printed form.
   package let text: String
-  /// Its place among the values that a trace follows.
+  /// The map's path, if a `TemplateTrace` watches it.
   var watchedPath: [String]?
   private var members: [String: TemplateValue] = [:]
   /// Members that are converted on first use, because a template reads little of a large document.
@@ -59,7 +59,11 @@ package final class TemplateMap {
 
   /// The zero value of the element type.
   var zero: TemplateValue {
-    type.element == .string ? .string("") : type.element == .bytes ? .bytes("") : .null
+    switch type.element {
+    case .string: .string("")
+    case .bytes: .bytes("")
+    case .interface, nil: .null
+    }
   }
 
   package subscript(key: String) -> TemplateValue? {

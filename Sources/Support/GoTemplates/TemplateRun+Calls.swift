@@ -41,7 +41,7 @@ extension TemplateRun {
       do throws(TemplateFailure) {
         return Datum(try engine.functions.callMethod(call, of: receiver.value))
       } catch {
-        throw placed(error, name, site)
+        throw addingPosition(error, name, site)
       }
     }
     guard case .map(let map) = receiver.value, !map.type.isStruct || map[name] != nil else {
@@ -70,20 +70,20 @@ extension TemplateRun {
       }
       return site.piped ?? result
     }
-    let given: [Datum] = try arguments(site)
+    let operands: [Datum] = try arguments(site)
     let prints: Bool = name == "print" || name == "printf" || name == "println"
     var values: [TemplateValue] = []
-    for datum in given { values.append(prints ? try customized(datum) : datum.value) }
+    for datum in operands { values.append(prints ? try customized(datum) : datum.value) }
     let path: [String]? =
       name == "index"
-      ? given.first?.path.map { $0 + values.dropFirst().map { $0.string ?? "*" } } : nil
+      ? operands.first?.path.map { $0 + values.dropFirst().map { $0.string ?? "*" } } : nil
     let call = TemplateArguments(
       name: name, values: values, engine: engine, firstOperand: site.operands.first)
     do throws(TemplateFailure) {
-      if let trace = engine.trace { return try tracedCall(call, given, site, trace) }
+      if let trace = engine.trace { return try tracedCall(call, operands, site, trace) }
       return Datum(try engine.call(call), path: path)
     } catch {
-      throw placed(error, name, site)
+      throw addingPosition(error, name, site)
     }
   }
 
@@ -95,7 +95,8 @@ extension TemplateRun {
   }
 
   /// Adds the position of the call to a function's failure.
-  private func placed(_ error: TemplateFailure, _ name: String, _ site: CallSite) -> TemplateFailure
+  private func addingPosition(_ error: TemplateFailure, _ name: String, _ site: CallSite)
+    -> TemplateFailure
   {
     let position: Int = site.command?.position ?? site.operand.position
     let source: String = site.command?.source ?? site.operand.source

@@ -1,6 +1,6 @@
 import Tree
 
-/// Reports facts to the engine's trace.
+/// Records reads, calls and failures in the engine's `TemplateTrace`.
 extension TemplateRun {
   func place(_ position: Int) -> TemplateTrace.Location {
     TemplateTrace.Location(source: definition.file, position: position)
@@ -10,7 +10,7 @@ extension TemplateRun {
     TemplateTrace.Code(text: text, location: place(position))
   }
 
-  /// Reads a chain of fields as `fields` does, and follows where each value comes from.
+  /// Evaluates a field chain as `fields` does, and records where each value comes from.
   func tracedFields(
     _ names: ArraySlice<String>, of start: Datum, _ site: CallSite, _ trace: TemplateTrace
   ) throws(TemplateFailure) -> Datum {
@@ -38,6 +38,7 @@ extension TemplateRun {
     return datum
   }
 
+  /// Diagnoses a read of a root member, such as `.Values`, from a dot that is not the root.
   private func lostRoot(
     _ names: ArraySlice<String>, of start: Datum, _ site: CallSite, _ trace: TemplateTrace
   ) -> TemplateTrace.Fault? {
@@ -52,9 +53,10 @@ extension TemplateRun {
     return scopes.last.map { .changedDot(read, scope: $0) }
   }
 
-  /// Calls a function. Its result comes from its arguments, and from what the templates that it runs print.
+  /// Calls a function. The result's inputs are those of its arguments and of the output of any
+  /// templates that it runs.
   func tracedCall(
-    _ call: TemplateArguments, _ given: [Datum], _ site: CallSite, _ trace: TemplateTrace
+    _ call: TemplateArguments, _ arguments: [Datum], _ site: CallSite, _ trace: TemplateTrace
   ) throws(TemplateFailure) -> Datum {
     let source: TemplateTrace.Code = code(site.command?.source ?? call.name, site.operand.position)
     let mark: Int = trace.printedInputs.count
@@ -67,22 +69,22 @@ extension TemplateRun {
       {
         trace.fail(.undefinedTemplate(source, name: name, known: engine.definitions.keys.sorted()))
       }
-      trace.fail(.call(source, function: call.name, arguments: given.map(\.operand), error))
+      trace.fail(.call(source, function: call.name, arguments: arguments.map(\.operand), error))
       throw error
     }
     let keys: [String] = call.values.dropFirst().compactMap(\.string)
-    if call.name == "index", keys.count == given.count - 1,
+    if call.name == "index", keys.count == arguments.count - 1,
       let path: [String] = call.values.first?.map?.watchedPath
     {
       trace.read(path + keys, at: source.location)
       result.inputs = [path + keys]
       return result
     }
-    var used: [Datum] = call.name == "include" ? [] : given
-    if call.name == "default", given.count == 2 {
-      used = [given[given[1].value.isTrue ? 1 : 0]]
-      if !given[1].value.isNil, !given[1].value.isTrue, result.value.isTrue {
-        trace.defaulted.append((source, given[1].operand))
+    var used: [Datum] = call.name == "include" ? [] : arguments
+    if call.name == "default", arguments.count == 2 {
+      used = [arguments[arguments[1].value.isTrue ? 1 : 0]]
+      if !arguments[1].value.isNil, !arguments[1].value.isTrue, result.value.isTrue {
+        trace.defaulted.append((source, arguments[1].operand))
       }
     }
     for datum in used { trace.use(datum.value) }

@@ -21,6 +21,7 @@ final class TemplateRun {
     }
   }
 
+  /// `break` exits the loop, and `continue` exits the iteration.
   private enum Exit { case loop, iteration }
 
   let engine: TemplateEngine
@@ -50,7 +51,7 @@ final class TemplateRun {
     try engine.check(size: output)
   }
 
-  /// The text that the engine's printer gives a value, or else the value.
+  /// The printer's text for a value, or the value itself if the printer has none.
   func customized(_ datum: Datum) throws(TemplateFailure) -> TemplateValue {
     guard let path: [String] = datum.path,
       let text: String = engine.printer?(try engine.tree(datum.value), path)
@@ -86,8 +87,8 @@ final class TemplateRun {
           .init(
             code: code((isWith ? "with " : "if ") + pipe.source, pipe.position),
             condition: datum.operand, skipped: datum.value.isTrue ? otherwise : then))
-        let exit: Exit? =
-          try datum.value.isTrue ? walk(then, isWith ? datum : dot) : walk(otherwise, dot)
+        let thenDot: Datum = isWith ? datum : dot
+        let exit: Exit? = try datum.value.isTrue ? walk(then, thenDot) : walk(otherwise, dot)
         if exit != nil { return exit }
         if variables.count > outer { variables.removeSubrange(outer...) }
       case .range(let pipe, let body, let otherwise):
@@ -113,7 +114,7 @@ final class TemplateRun {
     var argument = Datum(.missing)
     if let pipe { argument = try evaluate(pipe, dot) }
     defer { engine.endCall() }
-    // A cycle that also has one of Helm's includes fails there first.
+    // If the cycle includes a call of Helm's `include`, that call fails first.
     guard engine.beginCall(name, argument.value) <= TemplateEngine.endlessRepeats else {
       throw failure("exceeded maximum template depth (100000)", at: position, source)
     }

@@ -1,6 +1,7 @@
 import Tree
 
-/// What templates read, wrote and skipped, and why they failed. An engine records this only when it is given one.
+/// A record of what templates read, wrote and skipped, and why they failed, for explaining their
+/// output. An engine records it only if its `trace` is set.
 package final class TemplateTrace {
   /// The keys that lead to a watched value. A list counts as one value.
   package typealias Path = [String]
@@ -38,7 +39,7 @@ package final class TemplateTrace {
     package let operand: Operand?
   }
 
-  /// A condition that left out one of its branches.
+  /// A condition, with the branch that it skipped.
   package struct Branch {
     package let code: Code
     package let condition: Operand
@@ -63,12 +64,13 @@ package final class TemplateTrace {
 
   /// The innermost failure.
   package private(set) var fault: Fault?
-  /// The first read of the root's member from something else, which need not fail.
+  /// The first read of a root member from a value that is not the root. Such a read does not always
+  /// fail.
   package internal(set) var lostRoot: Fault?
   /// Where each watched value was first looked up, whether or not it exists.
   package private(set) var reads: [Path: Location] = [:]
   package internal(set) var branches: [Branch] = []
-  /// The last arguments of `default` that were set, but counted as empty.
+  /// The values passed to `default` that were set but counted as empty, such as `false` or 0.
   package internal(set) var defaulted: [(code: Code, operand: Operand)] = []
   /// The output of each file that ran.
   package private(set) var spans: [String: [Span]] = [:]
@@ -78,12 +80,12 @@ package final class TemplateTrace {
   /// The inputs of everything that was printed so far.
   private(set) var printedInputs: [Path] = []
   /// The maps that were used as a whole.
-  private var wholes: Set<Path> = []
+  private var wholeMaps: Set<Path> = []
 
   /// - Parameter rootNames: the members that only the root has.
   package init(rootNames: [String]) { self.rootNames = rootNames }
 
-  /// Follows the members of a map, and of the maps inside it.
+  /// Starts tracking reads of a map's members, and of the maps nested in it.
   package func watch(_ value: TemplateValue, as path: Path) {
     guard let map: TemplateMap = value.map else { return }
     map.watchedPath = path
@@ -91,7 +93,7 @@ package final class TemplateTrace {
   }
 
   package func hasRead(_ path: Path) -> Bool {
-    reads[path] != nil || (0...path.count).contains { wholes.contains(Array(path.prefix($0))) }
+    reads[path] != nil || (0...path.count).contains { wholeMaps.contains(Array(path.prefix($0))) }
   }
 
   package func fail(_ fault: Fault) { self.fault = self.fault ?? fault }
@@ -99,7 +101,7 @@ package final class TemplateTrace {
   func read(_ path: Path, at location: Location) { reads[path] = reads[path] ?? location }
 
   func use(_ value: TemplateValue) {
-    if let path: Path = value.map?.watchedPath { wholes.insert(path) }
+    if let path: Path = value.map?.watchedPath { wholeMaps.insert(path) }
   }
 
   func write(_ span: Span) {
@@ -108,7 +110,8 @@ package final class TemplateTrace {
     if calls.isEmpty { spans[span.location.file, default: []].append(span) }
   }
 
-  /// Each path once. The limit keeps a loop that accumulates a value linear.
+  /// Removes duplicates and keeps at most 64 paths, so that a loop that accumulates a value takes
+  /// linear time.
   static func distinct(_ paths: some Sequence<Path>) -> [Path] {
     var seen: Set<Path> = []
     return paths.filter { seen.count < 64 && seen.insert($0).inserted }

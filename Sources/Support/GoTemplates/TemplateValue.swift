@@ -2,7 +2,7 @@ import Tree
 
 /// A Go value in a template. Unlike in `Value`, maps are references, which `set` changes in place.
 package enum TemplateValue {
-  /// No value at all, which is what a pipeline makes of nil.
+  /// No value (Go's invalid `reflect.Value`). A pipeline converts nil to this.
   case missing
   /// A nil `interface {}`, such as a key that a map lacks.
   case null
@@ -56,7 +56,7 @@ package enum TemplateValue {
     }
   }
 
-  /// The value as a map or list holds it.
+  /// The value as stored in a map or list, where a missing value becomes null.
   package var stored: TemplateValue { isNil ? .null : self }
 
   /// Whether two values are known to be equal. Maps inside a map must be the same object.
@@ -108,8 +108,8 @@ package enum TemplateValue {
     case .string: "string"
     case .time: "struct"
     case .bytes, .list: "slice"
-    case .map(let map):
-      map.type.isStruct ? (map.type.name.hasPrefix("*") ? "ptr" : "struct") : "map"
+    case .map(let map) where map.type.isStruct: map.type.name.hasPrefix("*") ? "ptr" : "struct"
+    case .map: "map"
     }
   }
 }
@@ -121,7 +121,7 @@ package final class TemplateList {
 
   package let items: [TemplateValue]
   package let type: String
-  /// How many lists are nested directly in each other.
+  /// The depth of directly nested lists.
   let depth: Int
 
   init(_ items: [TemplateValue], type: String) {

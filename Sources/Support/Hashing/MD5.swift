@@ -1,7 +1,7 @@
 /// MD5 (RFC 1321), for the passwords that `htpasswd` and `openssl passwd -apr1` write.
 package enum MD5 {
   private static let shifts: [UInt32] = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21]
-  /// The first 32 bits of the sines of 1 to 64.
+  /// The round constants: the first 32 fractional bits of abs(sin(i)) for i from 1 to 64.
   private static let sines: [UInt32] = [
     0xd76a_a478, 0xe8c7_b756, 0x2420_70db, 0xc1bd_ceee, 0xf57c_0faf, 0x4787_c62a, 0xa830_4613,
     0xfd46_9501, 0x6980_98d8, 0x8b44_f7af, 0xffff_5bb1, 0x895c_d7be, 0x6b90_1122, 0xfd98_7193,
@@ -19,7 +19,7 @@ package enum MD5 {
     var bytes = message + [0x80]
     while bytes.count % 64 != 56 { bytes.append(0) }
     let length = UInt64(message.count) * 8
-    for place in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: length >> UInt64(8 * place))) }
+    for index in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: length >> UInt64(8 * index))) }
     var state: [UInt32] = [0x6745_2301, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476]
     for start in stride(from: 0, to: bytes.count, by: 64) {
       let words = (0..<16).map { word in
@@ -39,7 +39,10 @@ package enum MD5 {
           }
         let sum = a &+ mixed &+ sines[step] &+ words[word]
         let shift = shifts[step / 16 * 4 + step % 4]
-        (a, d, c, b) = (d, c, b, b &+ (sum << shift | sum >> (32 - shift)))
+        a = d
+        d = c
+        c = b
+        b &+= sum << shift | sum >> (32 - shift)
       }
       state = [state[0] &+ a, state[1] &+ b, state[2] &+ c, state[3] &+ d]
     }
@@ -48,38 +51,38 @@ package enum MD5 {
     }
   }
 
-  /// A password as Apache and glibc keep it (`crypt-md5`): a thousand rounds over password and salt.
+  /// Hashes a password as Apache and glibc do (`crypt-md5`), with 1,000 rounds.
   public static func crypt(_ password: String, salt: String, magic: String) -> String {
-    let word = Array(password.utf8)
-    let grain = Array(salt.utf8.prefix(8))
-    let inner = hash(word + grain + word)
-    var text = word + Array(magic.utf8) + grain
-    for start in stride(from: 0, to: word.count, by: 16) {
-      text += inner.prefix(min(16, word.count - start))
+    let passwordBytes = Array(password.utf8)
+    let saltBytes = Array(salt.utf8.prefix(8))
+    let inner = hash(passwordBytes + saltBytes + passwordBytes)
+    var text = passwordBytes + Array(magic.utf8) + saltBytes
+    for start in stride(from: 0, to: passwordBytes.count, by: 16) {
+      text += inner.prefix(min(16, passwordBytes.count - start))
     }
-    var rest = word.count
+    var rest = passwordBytes.count
     while rest > 0 {
-      text.append(rest & 1 == 1 ? 0 : word[0])
+      text.append(rest & 1 == 1 ? 0 : passwordBytes[0])
       rest >>= 1
     }
     var result = hash(text)
     for round in 0..<1000 {
-      var next = round & 1 == 1 ? word : result
-      if round % 3 != 0 { next += grain }
-      if round % 7 != 0 { next += word }
-      next += round & 1 == 1 ? result : word
+      var next = round & 1 == 1 ? passwordBytes : result
+      if round % 3 != 0 { next += saltBytes }
+      if round % 7 != 0 { next += passwordBytes }
+      next += round & 1 == 1 ? result : passwordBytes
       result = hash(next)
     }
     let letters = Array("./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz".utf8)
-    var written: [UInt8] = []
+    var encoded: [UInt8] = []
     func write(_ value: UInt32, _ count: Int) {
-      for place in 0..<count { written.append(letters[Int(value >> UInt32(6 * place) & 63)]) }
+      for index in 0..<count { encoded.append(letters[Int(value >> UInt32(6 * index) & 63)]) }
     }
     for (a, b, c) in [(0, 6, 12), (1, 7, 13), (2, 8, 14), (3, 9, 15), (4, 10, 5)] {
       write(UInt32(result[a]) << 16 | UInt32(result[b]) << 8 | UInt32(result[c]), 4)
     }
     write(UInt32(result[11]), 2)
-    return magic + String(decoding: grain, as: UTF8.self) + "$"
-      + String(decoding: written, as: UTF8.self)
+    return magic + String(decoding: saltBytes, as: UTF8.self) + "$"
+      + String(decoding: encoded, as: UTF8.self)
   }
 }

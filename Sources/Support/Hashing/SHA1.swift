@@ -1,4 +1,4 @@
-/// SHA-1 (FIPS 180-4, section 6.1), by which certificates name keys.
+/// SHA-1 (FIPS 180-4, section 6.1), used for the key identifiers in certificates.
 package enum SHA1 {
   package static func bytes(of input: some Collection<UInt8>) -> [UInt8] {
     var state: [UInt32] = [0x6745_2301, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476, 0xc3d2_e1f0]
@@ -14,11 +14,11 @@ package enum SHA1 {
   }
 
   private static func absorb(_ block: ArraySlice<UInt8>, _ state: inout [UInt32]) {
-    var words = (0..<16).map { place in
-      (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(block[block.startIndex + place * 4 + $1]) }
+    var words = (0..<16).map { index in
+      (0..<4).reduce(UInt32(0)) { $0 << 8 | UInt32(block[block.startIndex + index * 4 + $1]) }
     }
-    for place in 16..<80 {
-      let mixed = words[place - 3] ^ words[place - 8] ^ words[place - 14] ^ words[place - 16]
+    for index in 16..<80 {
+      let mixed = words[index - 3] ^ words[index - 8] ^ words[index - 14] ^ words[index - 16]
       words.append(rotated(mixed, 1))
     }
     var a = state[0]
@@ -26,21 +26,25 @@ package enum SHA1 {
     var c = state[2]
     var d = state[3]
     var e = state[4]
-    for place in 0..<80 {
+    for index in 0..<80 {
       let (mixed, constant): (UInt32, UInt32) =
-        switch place {
+        switch index {
         case ..<20: ((b & c) | (~b & d), 0x5a82_7999)
         case ..<40: (b ^ c ^ d, 0x6ed9_eba1)
         case ..<60: ((b & c) | (b & d) | (c & d), 0x8f1b_bcdc)
         default: (b ^ c ^ d, 0xca62_c1d6)
         }
-      let next = rotated(a, 5) &+ mixed &+ e &+ constant &+ words[place]
-      (a, b, c, d, e) = (next, a, rotated(b, 30), c, d)
+      let next = rotated(a, 5) &+ mixed &+ e &+ constant &+ words[index]
+      e = d
+      d = c
+      c = rotated(b, 30)
+      b = a
+      a = next
     }
-    for (place, word) in [a, b, c, d, e].enumerated() { state[place] &+= word }
+    for (index, word) in [a, b, c, d, e].enumerated() { state[index] &+= word }
   }
 
-  private static func rotated(_ word: UInt32, _ places: UInt32) -> UInt32 {
-    word << places | word >> (32 - places)
+  private static func rotated(_ word: UInt32, _ bits: UInt32) -> UInt32 {
+    word << bits | word >> (32 - bits)
   }
 }

@@ -32,7 +32,8 @@ public enum SHA256 {
       ])
   }
 
-  /// The 28 bytes of SHA-224, which begins elsewhere and leaves out the last word (section 6.3).
+  /// The 28 bytes of SHA-224, which has a different initial state and omits the last word (section
+  /// 6.3).
   public static func shortBytes(of input: [UInt8]) -> [UInt8] {
     Array(
       digest(
@@ -78,8 +79,14 @@ public enum SHA256 {
       let sum = h &+ first &+ choice &+ constant &+ word
       let second = rotated(a, 2) ^ rotated(a, 13) ^ rotated(a, 22)
       let majority = (a & b) ^ (a & c) ^ (b & c)
-      (h, g, f, e) = (g, f, e, d &+ sum)
-      (d, c, b, a) = (c, b, a, sum &+ second &+ majority)
+      h = g
+      g = f
+      f = e
+      e = d &+ sum
+      d = c
+      c = b
+      b = a
+      a = sum &+ second &+ majority
     }
     for (index, value) in [a, b, c, d, e, f, g, h].enumerated() { state[index] &+= value }
   }
@@ -99,7 +106,7 @@ public enum SHA256 {
     return words
   }
 
-  private static func rotated(_ word: UInt32, _ places: UInt32) -> UInt32 {
-    word >> places | word << (32 - places)
+  private static func rotated(_ word: UInt32, _ bits: UInt32) -> UInt32 {
+    word >> bits | word << (32 - bits)
   }
 }

@@ -1,6 +1,7 @@
 import Tree
 
-/// Splits a text at lines that begin with `---`, whatever they stand in, as apimachinery's `YAMLReader`.
+/// Splits YAML at lines that begin with `---`, even inside a scalar, as apimachinery's `YAMLReader`
+/// does.
 struct DocumentSplitter {
   struct Part {
     var text: [UInt8]

@@ -1,6 +1,6 @@
 import Tree
 
-/// Values as Go's `%#v` prints them, in the messages about impossible keys.
+/// Formats values like Go's `%#v`, for the error messages about invalid mapping keys.
 enum GoSyntax {
   static func text(_ value: Value) -> String {
     switch value {

@@ -1,11 +1,12 @@
 import Tree
 
-/// The input that kubectl reads from a file or from standard input: one object after the other, in YAML or JSON.
+/// The input that kubectl reads from a file or standard input: a sequence of objects in YAML or
+/// JSON.
 package struct Manifest: Sendable {
   package var documents: [ManifestDocument]
 
-  /// Reads as kubectl's `YAMLOrJSONDecoder`: JSON when the first character is `{`, else YAML split at
-  /// lines that begin with `---`. Documents without content are passed over.
+  /// Parses like kubectl's `YAMLOrJSONDecoder`: as JSON if the first character is `{`, and
+  /// otherwise as YAML split at lines that begin with `---`. Empty documents are skipped.
   package init(parsing text: String) throws(ManifestError) {
     let reader = Manifest.reading(text)
     if let error = reader.error { throw error }
@@ -23,10 +24,11 @@ package struct Manifest: Sendable {
     documents = text.isUTF16 ? Array(reader.documents.prefix(1)) : reader.documents
   }
 
-  /// The documents up to the first that cannot be read, and why it cannot: kubectl acts on those
-  /// before it complains.
+  /// Returns the documents before the first invalid one, with its error. kubectl acts on those
+  /// documents before it reports the error.
   ///
-  /// - Parameter fallsBackToYAML: whether invalid JSON is read as YAML, unless it follows two JSON documents.
+  /// - Parameter fallsBackToYAML: Whether invalid JSON is parsed as YAML, unless it follows two
+  ///   JSON documents.
   package static func reading(
     _ text: String, fallsBackToYAML: Bool = false
   ) -> (documents: [ManifestDocument], error: ManifestError?) {
@@ -65,7 +67,7 @@ package struct Manifest: Sendable {
         guard let value = try reader.next() else { return (documents, nil) }
         if value == .null { continue }
         do throws(ManifestError) {
-          documents.append(ManifestDocument(try value.asKubectlKeepsIt()))
+          documents.append(ManifestDocument(try value.roundedToFloat64()))
         } catch {
           return (documents, error)
         }
@@ -73,7 +75,7 @@ package struct Manifest: Sendable {
         if fallsBackToYAML, documents.count < 2 {
           let blankLines: [UInt8] = bytes[..<start].filter { $0 == UInt8(ascii: "\n") }
           let rest = readingYAML(blankLines + bytes[start...])
-          // A document that is neither gets the JSON error.
+          // If the document is not valid YAML either, report the JSON error.
           if rest.error == nil || !rest.documents.isEmpty {
             return (documents + rest.documents, rest.error)
           }
@@ -87,8 +89,8 @@ package struct Manifest: Sendable {
 }
 
 extension Value {
-  /// Numbers with a fraction or an exponent as 64-bit floating point hands them on; it refuses those beyond its range.
-  fileprivate func asKubectlKeepsIt() throws(ManifestError) -> Value {
+  /// Rounds non-integers to float64, as kubectl does, and rejects numbers outside that range.
+  fileprivate func roundedToFloat64() throws(ManifestError) -> Value {
     switch self {
     case .decimal(let text):
       guard let number = DecimalText(text.utf8) else {
@@ -99,11 +101,11 @@ extension Value {
       return Value(yamlDecimal: YAMLResolver.float64(number.json))
     case .array(let items):
       var kept: [Value] = []
-      for item in items { kept.append(try item.asKubectlKeepsIt()) }
+      for item in items { kept.append(try item.roundedToFloat64()) }
       return .array(kept)
     case .object(let fields):
       var kept = Fields()
-      for (name, value) in fields { kept[name] = try value.asKubectlKeepsIt() }
+      for (name, value) in fields { kept[name] = try value.roundedToFloat64() }
       return .object(kept)
     default: return self
     }
@@ -113,12 +115,12 @@ extension Value {
 /// The reason why a manifest cannot be read.
 package struct ManifestError: Error, Hashable, Sendable, CustomStringConvertible {
   package var message: String
-  /// The line in the file, counted from 1. The message counts from the document's first line.
+  /// The line in the file, counted from 1. Line numbers in `message` are relative to the document.
   package var line: Int?
-  /// True where the text is good JSON, but Go has no place for a value.
+  /// True if the JSON is valid, but a value does not fit its Go type.
   package var isOfDecoding = false
 
-  /// The line that kubectl prints of a file.
+  /// The error as kubectl prints it for a file.
   package func report(of file: String) -> String {
     isOfDecoding
       ? "unable to decode \(goQuoted(file)): \(message)" : "error parsing \(file): \(message)"
@@ -127,14 +129,14 @@ package struct ManifestError: Error, Hashable, Sendable, CustomStringConvertible
   package var description: String { message }
 }
 
-/// One document of a manifest, and where its parts stand in the file.
+/// One document of a manifest, with the source positions of its nodes.
 package struct ManifestDocument: Sendable {
   package var value: Value
-  /// The file's line that the document's first line is, counted from 1.
+  /// The line of the file on which the document starts, counted from 1.
   package var firstLine = 1
   private(set) var tree = YAMLTree()
 
-  /// A document that nothing is known about but its value.
+  /// Creates a document without source positions.
   package init(_ value: Value) { self.value = value }
 
   init(_ part: DocumentSplitter.Part) throws(ManifestError) {
@@ -155,10 +157,10 @@ package struct ManifestDocument: Sendable {
     return (try? YAMLResolver.value(of: tree, keepsWords: true)) ?? value
   }
 
-  /// Where the member or element at a path stands: a member's name, an element's beginning.
+  /// The source position of a member's key or of an element.
   ///
-  /// A path is written as in API errors: `spec.containers[0].image`. The nearest part that exists
-  /// answers for one that does not.
+  /// A path is written as in API errors: `spec.containers[0].image`. If it does not exist, the
+  /// result is the position of its nearest existing ancestor.
   package func place(of path: String) -> TextPosition? {
     YAMLPlaces(tree).place(of: path).map {
       TextPosition(line: $0.line + firstLine - 1, column: $0.column)

@@ -1,6 +1,6 @@
 import Tree
 
-// Causes that libyaml's own messages do not name.
+// Diagnoses common causes of syntax errors that libyaml's messages do not explain.
 extension StrictYAML {
   package static func encodingProblem(in text: String) -> StrictYAMLError? {
     if text.isValidUTF8, !text.utf8.contains(0) { return nil }
@@ -15,7 +15,8 @@ extension StrictYAML {
     line.first { !$0.isASCII || !($0.isLetter || " -".contains($0)) } == "："
   }
 
-  /// A character that looks like YAML syntax but is not, on or next to the line of a syntax error.
+  /// Looks for a character that resembles YAML syntax but is not, on or next to the line of a
+  /// syntax error.
   static func typingProblem(in text: String, near line: Int?) -> StrictYAMLError? {
     for (index, content) in text.scannedLines.enumerated() where abs(index + 1 - (line ?? 1)) <= 1 {
       let indent = content.prefix { $0.isWhitespace }

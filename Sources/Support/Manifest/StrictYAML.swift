@@ -1,8 +1,8 @@
 import Tree
 
-/// Why one of our own files is refused, with a way out.
+/// An error in one of kubestep's own files, such as a lesson, with a suggested fix.
 package struct StrictYAMLError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// Counted from 1; nil when the whole text is meant.
+  /// Counted from 1; nil if the problem concerns the whole file.
   package var line: Int?
   package var problem: String
 
@@ -14,16 +14,17 @@ package struct StrictYAMLError: Error, Hashable, Sendable, CustomStringConvertib
   package var description: String { (line.map { "line \($0): " } ?? "") + problem }
 }
 
-/// YAML for our own files: what readers of YAML understand differently must be written unmistakably.
+/// Parses kubestep's own YAML files. It rejects anything that YAML parsers interpret differently,
+/// such as an unquoted `yes` or `010`.
 package enum StrictYAML {
-  /// Reads a text of one document.
+  /// Parses text that has exactly one document.
   package static func document(_ text: String, allowsDates: Bool = false) throws(StrictYAMLError)
     -> ManifestDocument
   {
     try single(documents(text, allowsDates: allowsDates))
   }
 
-  /// Reads a text of several documents, split at lines of `---`.
+  /// Parses text that has any number of documents, separated by `---` lines.
   package static func documents(_ text: String, allowsDates: Bool = false) throws(StrictYAMLError)
     -> [ManifestDocument]
   {
@@ -119,7 +120,7 @@ extension ManifestDocument {
   }
 }
 
-/// Plain scalars that mean different things to different readers.
+/// Detects plain scalars whose meaning depends on the YAML parser.
 private enum Ambiguity {
   static func problem(of text: String, allowsDates: Bool) -> String? {
     let quotes = "\"\(text)\""
@@ -143,7 +144,7 @@ private enum Ambiguity {
 }
 
 extension String {
-  /// The message without the words that kubectl puts before it, and without the line inside the document.
+  /// The message without kubectl's prefix and without the document-relative line number.
   fileprivate var withoutYAMLPrefix: String {
     var text = self[...]
     let prefix = "error converting YAML to JSON: yaml: "

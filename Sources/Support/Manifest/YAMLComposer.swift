@@ -1,7 +1,8 @@
 internal import CYaml
 import Tree
 
-/// Reads the first document of a text with libyaml, keeping double keys and places.
+/// Builds a `YAMLTree` from libyaml's events, keeping duplicate keys and source positions. Errors
+/// are worded as go-yaml words them.
 struct YAMLComposer {
   private var parser = yaml_parser_t()
   private var event = yaml_event_t()
@@ -14,9 +15,10 @@ struct YAMLComposer {
   private var isVersion4: Bool = false
   private var isMasked: Bool = false
 
-  /// Deeper trees are refused, so that nothing that recurses runs out of stack.
+  /// Deeper trees are rejected, so that recursive code cannot overflow the stack.
   static let maximumDepth = 100
 
+  /// Parses only the first document, as go-yaml v2 does.
   static func compose(_ text: [UInt8]) throws(YAMLError) -> YAMLTree {
     var result: Result<YAMLTree, YAMLError> = .success(YAMLTree())
     let masked: [UInt8]? = YAMLMask.applied(to: text)
@@ -82,7 +84,7 @@ struct YAMLComposer {
     guard yaml_parser_parse(&parser, &event) == 1 else { throw isVersion4 ? loadError : failure }
   }
 
-  /// Reads the node that the current event begins; afterwards the current event is its last.
+  /// Parses the node that starts at the current event, and stops at the node's last event.
   private mutating func node() throws(YAMLError) -> YAMLTree.Index {
     depth += 1
     defer { depth -= 1 }
@@ -204,7 +206,8 @@ struct YAMLComposer {
     return YAMLError(plain: "go-yaml load error in \(stage) at \(range): \(problem)")
   }
 
-  /// As go-yaml's `parser.fail`: lines are counted from 0, except where the scanner complains.
+  /// The error as go-yaml's `parser.fail` reports it. Lines are counted from 0, except in scanner
+  /// errors.
   private var failure: YAMLError {
     let problem =
       parser.problem.map { String(cString: $0) } ?? "unknown problem parsing YAML content"

@@ -26,7 +26,13 @@ enum YAMLMask {
 
   static func removed(from text: String, isDoubleQuoted: Bool) -> String {
     let kept = text.unicodeScalars.lazy.filter { $0 != backslash || !isDoubleQuoted }
-    return String(
-      String.UnicodeScalarView(kept.map { $0 == backslash ? "\\" : $0 == colon ? ":" : $0 }))
+    func unmasked(_ scalar: Unicode.Scalar) -> Unicode.Scalar {
+      switch scalar {
+      case backslash: "\\"
+      case colon: ":"
+      default: scalar
+      }
+    }
+    return String(String.UnicodeScalarView(kept.map(unmasked)))
   }
 }

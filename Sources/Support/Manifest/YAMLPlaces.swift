@@ -1,6 +1,6 @@
 import Tree
 
-/// Finds where a path of a document was written.
+/// Finds the source position of a field path in a document.
 struct YAMLPlaces {
   private let tree: YAMLTree
 
@@ -48,7 +48,8 @@ struct YAMLPlaces {
     return member(of: others.filter { !isMerge($0.key) }, &rest)
   }
 
-  /// The longest name that the path goes on with, because names may hold dots; `[name]` also is one.
+  /// Consumes the longest key that `rest` starts with, because keys can contain dots. A key may
+  /// also be written as `[name]`.
   private func member(
     of pairs: [(key: YAMLTree.Index, value: YAMLTree.Index)], _ rest: inout Substring
   ) -> (node: YAMLTree.Index, place: TextPosition)? {

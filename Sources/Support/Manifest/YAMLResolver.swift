@@ -1,16 +1,17 @@
 import Tree
 
-/// Gives a document's scalars their meaning and follows its aliases, as sigs.k8s.io/yaml does.
+/// Converts a `YAMLTree` to a `Value` by resolving scalars, aliases and merge keys, as
+/// sigs.k8s.io/yaml does.
 struct YAMLResolver {
   private let tree: YAMLTree
-  /// Anchored nodes being read, to notice one that holds itself.
-  private var open: [YAMLTree.Index] = []
+  /// The anchored nodes being resolved, to detect one that contains itself.
+  private var activeAnchors: [YAMLTree.Index] = []
   private var aliasDepth = 0
   private var depth = 0
   private var decodeCount = 0
   private var aliasCount = 0
 
-  /// True when `yes`, `n` and the like are texts, as they are from YAML 1.2 on.
+  /// True if words such as `yes` and `n` are strings, as they are in YAML 1.2.
   private let keepsWords: Bool
   /// True to read as Compose does with go-yaml v4; see `ComposeYAML`.
   private var isCompose: Bool = false
@@ -41,16 +42,18 @@ struct YAMLResolver {
     guard depth <= 2 * YAMLComposer.maximumDepth else {
       throw YAMLError("exceeded max depth", isTooDeep: true)
     }
-    try count()
+    try checkAliasing()
     let node = tree[index]
     switch node.content {
     case .alias(let target, let name):
-      if open.contains(target) { throw YAMLError("anchor '\(name)' value contains itself") }
-      open.append(target)
+      if activeAnchors.contains(target) {
+        throw YAMLError("anchor '\(name)' value contains itself")
+      }
+      activeAnchors.append(target)
       aliasDepth += 1
       let value = try value(target)
       aliasDepth -= 1
-      open.removeLast()
+      activeAnchors.removeLast()
       return value
     case .scalar(let text, let isPlain): return try scalar(text, isPlain: isPlain, node)
     case .sequence(let items):
@@ -68,7 +71,8 @@ struct YAMLResolver {
     }
   }
 
-  /// A later member wins, also over one that `<<` brought in, and `<<` over an earlier one.
+  /// Reads a mapping in order. A later key overrides an earlier one, whether either was written
+  /// directly or merged with `<<`.
   private mutating func read(
     _ pairs: [(key: YAMLTree.Index, value: YAMLTree.Index)], into fields: inout Fields
   ) throws(YAMLError) {
@@ -89,7 +93,7 @@ struct YAMLResolver {
     }
   }
 
-  /// Keys are unique strings, and win over those that `<<` brings in.
+  /// Reads a mapping for Compose. Keys must be unique strings, and override those merged with `<<`.
   private mutating func readStrictly(
     _ pairs: [(key: YAMLTree.Index, value: YAMLTree.Index)], into fields: inout Fields
   ) throws(YAMLError) {
@@ -126,17 +130,17 @@ struct YAMLResolver {
   private mutating func merge(
     _ index: YAMLTree.Index, into fields: inout Fields
   ) throws(YAMLError) {
-    let wanted = YAMLError("map merge requires map or sequence of maps as the value")
+    let invalidMerge = YAMLError("map merge requires map or sequence of maps as the value")
     switch tree[index].content {
     case .mapping, .alias:
-      guard case .mapping = tree[tree.resolved(index)].content else { throw wanted }
+      guard case .mapping = tree[tree.resolved(index)].content else { throw invalidMerge }
       try mergeMembers(of: index, into: &fields)
     case .sequence(let items):
       for item in items.reversed() {
-        guard case .mapping = tree[tree.resolved(item)].content else { throw wanted }
+        guard case .mapping = tree[tree.resolved(item)].content else { throw invalidMerge }
         try mergeMembers(of: item, into: &fields)
       }
-    case .scalar: throw wanted
+    case .scalar: throw invalidMerge
     }
   }
 
@@ -147,10 +151,11 @@ struct YAMLResolver {
     for (name, value) in merged { fields[name] = value }
   }
 
-  /// A key as JSON needs it: numbers and booleans become text.
+  /// A mapping key converted for JSON, in which numbers and booleans become strings.
   private enum Name {
     case text(String)
-    /// A key that sigs.k8s.io/yaml cannot convert to a string; it complains after it has read the value.
+    /// A key that sigs.k8s.io/yaml cannot convert to a string. It reports the error after reading
+    /// the value.
     case impossible(type: String, key: String)
   }
 
@@ -174,7 +179,11 @@ struct YAMLResolver {
   private func infinity(_ node: YAMLTree.Node) -> String? {
     guard case .scalar(let text, true) = node.content, case .special(let name) = YAMLScalar(text)
     else { return nil }
-    return name == "NaN" ? ".nan" : name == "-Inf" ? "-.inf" : ".inf"
+    return switch name {
+    case "NaN": ".nan"
+    case "-Inf": "-.inf"
+    default: ".inf"
+    }
   }
 
   private func scalar(
@@ -182,7 +191,7 @@ struct YAMLResolver {
   ) throws(YAMLError) -> Value {
     let tag = node.tag.map { $0.replacingPrefix("tag:yaml.org,2002:", with: "!!") } ?? ""
     switch tag {
-    case "": return isPlain ? try meaning(of: text) : .string(text)
+    case "": return isPlain ? try resolve(plain: text) : .string(text)
     case "!!binary":
       guard let bytes = Base64.decoded(text) else {
         throw YAMLError("!!binary value contains invalid base64 data")
@@ -193,12 +202,12 @@ struct YAMLResolver {
       guard found == tag || found == "!!int" && tag == "!!float" else {
         throw YAMLError("cannot decode \(found) `\(text)` as a \(tag)")
       }
-      return try meaning(of: text)
-    default: return .string(text)  // `!!str`, and tags that say nothing here.
+      return try resolve(plain: text)
+    default: return .string(text)  // `!!str`, and unknown tags.
     }
   }
 
-  private func meaning(of text: String) throws(YAMLError) -> Value {
+  private func resolve(plain text: String) throws(YAMLError) -> Value {
     switch YAMLScalar(text) {
     case .null: return .null
     case .bool(let flag):
@@ -220,15 +229,18 @@ struct YAMLResolver {
     return DecimalText("\(number)".utf8)?.json ?? text
   }
 
-  /// go-yaml's guard against documents that explode when their aliases are followed.
-  private mutating func count() throws(YAMLError) {
+  /// go-yaml's guard against documents that expand exponentially through aliases.
+  private mutating func checkAliasing() throws(YAMLError) {
     decodeCount += 1
     if aliasDepth > 0 { aliasCount += 1 }
     guard aliasCount > 100, decodeCount > 1_000 else { return }
     // 99 % of the nodes may come from aliases in a small document, 10 % in a large one.
-    let permille =
-      decodeCount <= 400_000
-      ? 990 : decodeCount >= 4_000_000 ? 100 : 990 - 890 * (decodeCount - 400_000) / 3_600_000
+    let permille: Int =
+      switch decodeCount {
+      case ...400_000: 990
+      case 4_000_000...: 100
+      default: 990 - 890 * (decodeCount - 400_000) / 3_600_000
+      }
     if aliasCount * 1_000 > permille * decodeCount {
       throw YAMLError("document contains excessive aliasing")
     }

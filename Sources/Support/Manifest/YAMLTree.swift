@@ -1,6 +1,6 @@
 import Tree
 
-/// A place in a text, counted from 1.
+/// A line and a column, both counted from 1.
 package struct TextPosition: Hashable, Sendable {
   package var line: Int
   package var column: Int
@@ -11,12 +11,12 @@ package struct TextPosition: Hashable, Sendable {
   }
 }
 
-/// One YAML document as it was written: nodes with their places, before scalars mean anything.
+/// One YAML document as written: nodes with source positions, before scalars are resolved to types.
 struct YAMLTree: Sendable {
   typealias Index = Int
 
   enum Content: Sendable {
-    /// - Parameter isPlain: whether it stood without quotes.
+    /// - Parameter isPlain: Whether the scalar is unquoted.
     case scalar(String, isPlain: Bool)
     case sequence([Index])
     case mapping([(key: Index, value: Index)])
@@ -35,17 +35,18 @@ struct YAMLTree: Sendable {
 
   subscript(index: Index) -> Node { nodes[index] }
 
-  /// The node that an alias stands for, or the node itself.
+  /// The target of an alias, or the node itself.
   func resolved(_ index: Index) -> Index {
     if case .alias(let target, _) = nodes[index].content { target } else { index }
   }
 }
 
-/// Why a text is no YAML that kubectl could read, as go-yaml words it.
+/// A YAML error, worded as by go-yaml.
 package struct YAMLError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The line of the document where reading failed, counted from 1.
   package var line: Int?
-  /// `yaml: line 2: …`, where go-yaml's line is not always the true one.
+  /// The message, such as `yaml: line 2: …`. Its line number is go-yaml's, which is sometimes
+  /// wrong.
   package var description: String
   /// False for an error that does not start with `yaml:`.
   package private(set) var isFromLibrary: Bool = false

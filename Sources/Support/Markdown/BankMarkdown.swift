@@ -4,10 +4,11 @@ import Tree
 ///
 /// Lists, quotes, rules and links stay text, because a choice such as `* * * * *` or `> out.txt` is none of them.
 package enum BankMarkdown {
-  /// Begins a line that starts no block, and protects its indentation.
+  /// A prefix that keeps a line from starting a block and preserves its indentation.
   private static let plainLine: String = "\(Masking.codeBreak) "
 
-  /// The text as HTML in which line breaks count. HTML in the source is passed through.
+  /// Converts Markdown to HTML in which line breaks are significant. HTML in the source is passed
+  /// through. With `readsOnlyFences`, only fenced code blocks are interpreted.
   package static func html(_ source: String, readsOnlyFences: Bool) -> String {
     var masked: String = ""
     var startsBlock: Bool = true
@@ -21,7 +22,11 @@ package enum BankMarkdown {
         startsBlock && !readsOnlyFences && ["    ", "\t", "#"].contains(where: line.hasPrefix)
       startsBlock = isFence || isBlock || line.allSatisfy(\.isWhitespace)
       masked += startsBlock ? "" : plainLine
-      masked += isFence ? String(body) : readsOnlyFences ? hidden(line) : maskingInline(line)
+      if isFence {
+        masked += body
+      } else {
+        masked += readsOnlyFences ? hidden(line) : maskingInline(line)
+      }
       masked += "\n"
     }
     var html: String = ""
@@ -51,7 +56,9 @@ package enum BankMarkdown {
       let isEscape: Bool =
         first == "\\" && rest.dropFirst().first.map("\\`*_{}[]()#+-.!>|".contains) == true
       let tag: Substring = first == "<" ? rest.dropFirst().prefix { !"<>`".contains($0) } : ""
-      let part: Substring = rest.prefix(isEscape ? 2 : tag.contains("=\"") ? tag.count + 1 : 1)
+      // A tag with attributes is masked as a whole, so that their values are not read as Markdown.
+      let unescapedLength: Int = tag.contains("=\"") ? tag.count + 1 : 1
+      let part: Substring = rest.prefix(isEscape ? 2 : unescapedLength)
       result += !isEscape && "\\<&[".contains(first) ? hidden(part) : String(part)
       rest = rest[part.endIndex...]
     }

@@ -1,4 +1,4 @@
-/// A piece of a text.
+/// A block of a Markdown document, such as a paragraph, a list item or a code block.
 package struct Block: Hashable, Sendable {
   package enum Content: Hashable, Sendable {
     case paragraph([Inline])
@@ -6,12 +6,12 @@ package struct Block: Hashable, Sendable {
     case numberedItem(Int, [Inline])
     /// One of the answers to choose from, by its letter.
     case choice(String, [Inline])
-    /// Words of the interview text.
+    /// A paragraph of a block quote, which lessons use to quote the interview text.
     case quote([Inline])
     case question([Inline])
     case table(MarkdownTable)
     case code([String])
-    /// Commands that are run on the model when the text is shown.
+    /// The commands of a `console` block, which run in the simulation when the text is shown.
     case commands([String])
     /// `source` is the text after `#` at the start of a line, by which a lesson names its sections.
     case heading(Int, [Inline], source: String?)
@@ -27,7 +27,7 @@ package struct Block: Hashable, Sendable {
   package let line: Int
   /// The paragraph that a web page shows instead; empty to show nothing.
   package var browserText: [Inline]?
-  /// Words that name something else here than the command with that name.
+  /// Words in this block that look like command names but do not refer to those commands.
   package var nonCommands: [String] = []
   /// The number of list items that it is nested in.
   package var depth: Int = 0
@@ -53,17 +53,17 @@ package struct Block: Hashable, Sendable {
   }
 }
 
-/// A piece of a paragraph.
+/// A run of text with one style.
 package enum Inline: Hashable, Sendable {
   case text(String)
   case emphasis(String)
   case code(String)
-  /// A value filled in from the model or from the learner's results.
+  /// A `{{…}}` expression, which is filled in from the simulation or the learner's results.
   case live(String)
   /// The URL's scheme is http or https.
   case link(String, url: String)
 
-  /// The words without their styles; live values as they are written.
+  /// The text without its style. A live value appears as written.
   package var words: String {
     switch self {
     case .text(let text), .emphasis(let text), .code(let text), .link(let text, _): text

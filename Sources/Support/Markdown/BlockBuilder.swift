@@ -27,7 +27,8 @@ struct BlockBuilder {
         add(node, Nesting())
         continue
       }
-      // An explanation often starts with the answer: `64. A bridge is not a router.`
+      // Treat a lone numbered item as a paragraph, because an explanation often starts with its
+      // answer: `64. A bridge is not a router.`
       let following: Int? = nodes[(index + 1)...]
         .first { $0.kind == .heading || $0.listStart != nil }?.listStart
       if node.children.count > 1 || lastNumber == number - 1 || source.dialect == .scenario
@@ -107,12 +108,14 @@ struct BlockBuilder {
     case .action?, nil:
       add(node, nesting) { reader in
         let parts: [Inline] = reader.read(node)
-        return parts.isEmpty ? nil : nesting.quotes > 0 ? .quote(parts) : .paragraph(parts)
+        if parts.isEmpty { return nil }
+        return nesting.quotes > 0 ? .quote(parts) : .paragraph(parts)
       }
     }
   }
 
-  /// Returns true if an indented block has one of the tutor's own values, and so was meant as text.
+  /// Adds an indented block as a paragraph, and returns true, if it contains one of the tutor's
+  /// live values and so was meant as text.
   private mutating func add(indentedText node: MarkdownNode, _ nesting: Nesting) -> Bool {
     // Fenced code is not masked.
     let words: [Substring] = node.literal

@@ -1,4 +1,4 @@
-/// What a click on code does, as `{{exec}}`, `{{execute}}` or `{{copy}}` after it says.
+/// The action of a click on code, set by a following `{{exec}}`, `{{execute}}` or `{{copy}}`.
 package struct CodeAction: Hashable, Sendable {
   package enum Kind: String, Sendable { case copy, run, interruptAndRun }
 
@@ -13,9 +13,10 @@ package struct CodeAction: Hashable, Sendable {
     switch words.first {
     case "copy"?: kind = .copy
     case "exec"?, "execute"?:
-      // These type keys into a program that is running.
+      // These variants send keystrokes to a running program, so they only copy here.
       let isKeys: Bool = words.contains("ctrl-seq") || words.contains("no-newline")
-      kind = isKeys ? .copy : words.contains("interrupt") ? .interruptAndRun : .run
+      let runKind: Kind = words.contains("interrupt") ? .interruptAndRun : .run
+      kind = isKeys ? .copy : runKind
     default: return nil
     }
     self.code = code

@@ -63,7 +63,7 @@ struct InlineBuilder {
       images.append(MarkdownImage(path: url, description: label))
       return []
     }
-    // The autolink extension takes `user@host.example` for an address.
+    // The autolink extension mistakes `user@host.example` for an email address.
     if url.hasSuffix(label), dialect == .scenario { return [.text(label)] }
     warnings.append("this link is shown as text, because it is neither http nor https: \(url)")
     return [.text(dialect == .lesson ? "[\(label)](\(url))" : label)]
@@ -83,8 +83,8 @@ struct InlineBuilder {
   }
 
   private mutating func takingAction(from text: String, after previous: Inline?) -> String {
-    let (start, end): (String, String) =
-      dialect == .lesson ? (String(Masking.liveStart), String(Masking.liveEnd)) : ("{{", "}}")
+    let start: String = dialect == .lesson ? String(Masking.liveStart) : "{{"
+    let end: String = dialect == .lesson ? String(Masking.liveEnd) : "}}"
     guard case .code(let code)? = previous, text.hasPrefix(start),
       let range = text.firstRange(of: end)
     else { return text }
@@ -97,8 +97,9 @@ struct InlineBuilder {
     return String(text[range.upperBound...])
   }
 
-  /// Separates the live values from a text, and restores it.
+  /// Splits the live values out of masked text, and unmasks the rest.
   private func split(_ text: String, _ styled: (String) -> Inline) -> [Inline] {
+    // Every masked scalar starts with the byte 0xF3 in UTF-8.
     guard text.utf8.contains(0xF3) else { return [styled(text)] }
     var parts: [Inline] = []
     var run: String = ""

@@ -50,7 +50,13 @@ struct MarkdownNode {
     UnsafeBufferPointer(
       start: cmark_gfm_extensions_get_table_alignments(pointer),
       count: Int(cmark_gfm_extensions_get_table_columns(pointer))
-    ).map { $0 == UInt8(ascii: "r") ? .right : $0 == UInt8(ascii: "c") ? .center : .left }
+    ).map { code in
+      switch code {
+      case UInt8(ascii: "r"): .right
+      case UInt8(ascii: "c"): .center
+      default: .left
+      }
+    }
   }
 
   var children: [MarkdownNode] {

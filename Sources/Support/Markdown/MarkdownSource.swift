@@ -1,15 +1,16 @@
 import Tree
 
-/// A text as cmark-gfm gets it: without comments, `<details>` and code actions, which become
-/// annotations of its lines, and with a blank line wherever a lesson starts a block without one.
+/// Preprocesses Markdown for cmark-gfm. Comments, `<details>` tags and code actions are removed and
+/// become annotations on their lines. A blank line is inserted wherever a lesson starts a block
+/// without one.
 struct MarkdownSource {
   enum Annotation {
     /// The paragraph on this line begins with `? `, or with a choice's letter.
     case question
     case choice(String)
-    /// The paragraph on this line is a `<summary>`, or holds the place of `</details>`.
+    /// The paragraph on this line is a `<summary>`, or a placeholder for `</details>`.
     case summary, endOfDetails
-    /// `<!-- NAME: VALUE -->`, in whose place this line has a paragraph.
+    /// The paragraph on this line is a placeholder for `<!-- NAME: VALUE -->`.
     case directive(name: String, value: String)
     /// The `{{…}}` after the code block that begins on this line.
     case action(String)
@@ -27,7 +28,7 @@ struct MarkdownSource {
   private(set) var errors: [MarkdownProblem] = []
   private(set) var warnings: [MarkdownProblem] = []
 
-  /// The lines to read, the next one last.
+  /// The unread lines, in reverse order.
   private var pending: [(text: Substring, number: Int)]
   private var number: Int = 0
   private var masker: InlineMasker
@@ -106,7 +107,7 @@ struct MarkdownSource {
     lines.append(Line(text: masked, number: number, annotation: annotation))
   }
 
-  /// Starts a paragraph, whatever its text looks like.
+  /// Starts a paragraph, and keeps its text from being parsed as another kind of block.
   private mutating func begin(
     _ annotation: Annotation, _ text: Substring = "", indent: Substring = ""
   ) {
@@ -127,7 +128,7 @@ struct MarkdownSource {
     errors.append(MarkdownProblem(paragraphStart ?? number, message))
   }
 
-  /// In a lesson, new markup that its step does not close is text, as it was in 0.7.0.
+  /// True if a lesson's step never closes this markup. It is then literal text, as it was in 0.7.0.
   private mutating func isUnclosed(_ end: Substring, after rest: Substring = "") -> Bool {
     guard dialect == .lesson, !rest.contains(end) else { return false }
     if number >= searchedLine {
@@ -141,7 +142,8 @@ struct MarkdownSource {
     return true
   }
 
-  /// Passes a fenced block through unmasked, and takes the action off its last line.
+  /// Passes a fenced block through unmasked, and removes any action from its closing line. Returns
+  /// false if `line` does not open a fence.
   private mutating func readFence(_ line: Substring) -> Bool {
     let body: Substring = line.drop(while: " \t>-*+.0123456789".contains)
     let margin: Substring = line[..<body.startIndex]
@@ -181,7 +183,7 @@ struct MarkdownSource {
     return true
   }
 
-  /// Reads the HTML that has a meaning at the start of a line.
+  /// Handles a supported HTML tag or comment at the start of a line. Returns false for any other.
   private mutating func readTag(_ body: Substring, indent: Substring) -> Bool {
     let name: String =
       body.hasPrefix("<!--") ? "!--" : body.dropFirst().prefix { !"> ".contains($0) }.lowercased()

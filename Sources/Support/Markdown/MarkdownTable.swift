@@ -9,7 +9,14 @@ package struct MarkdownTable: Hashable, Sendable {
   /// The table as Markdown lines.
   package func markdown(_ write: ([Inline]) -> String) -> [String] {
     var cells: [[String]] = rows.map { $0.map { write($0).replacing("|", with: "\\|") } }
-    cells.insert(alignments.map { $0 == .left ? "---" : $0 == .right ? "--:" : ":-:" }, at: 1)
+    let delimiters: [String] = alignments.map { alignment in
+      switch alignment {
+      case .left: "---"
+      case .right: "--:"
+      case .center: ":-:"
+      }
+    }
+    cells.insert(delimiters, at: 1)
     return cells.map { "| " + $0.joined(separator: " | ") + " |" }
   }
 }

@@ -2,7 +2,7 @@
 enum Masking {
   private static let base: UInt32 = 0xF_FF00
 
-  /// A letter that disappears afterward.
+  /// A placeholder that cmark-gfm treats as a letter and that `restored` removes.
   static let filler: Unicode.Scalar = masked("\0")
   static let liveStart: Unicode.Scalar = masked("\u{1}")
   static let liveEnd: Unicode.Scalar = masked("\u{2}")
@@ -17,6 +17,7 @@ enum Masking {
   }
 
   static func restored(_ text: String) -> String {
+    // Every masked scalar starts with the byte 0xF3 in UTF-8.
     guard text.utf8.contains(0xF3) else { return text }
     var result: String = ""
     for scalar in text.unicodeScalars {
@@ -34,18 +35,19 @@ enum Masking {
   }
 }
 
-/// Masks the inline syntax of consecutive lines, where a lesson's differs from Markdown's.
+/// Masks the inline syntax in which a lesson differs from standard Markdown. It keeps state across
+/// the lines of one paragraph.
 struct InlineMasker {
   let dialect: MarkdownDocument.Dialect
   /// The number of backticks that opened the current code span; 0 outside one.
   private(set) var openTicks: Int = 0
   private(set) var isInLiveValue: Bool = false
-  /// About markup that a lesson of 0.7.0 showed as it was written.
+  /// Warnings about markup that release 0.7.0 displayed literally.
   var warnings: [String] = []
 
   init(_ dialect: MarkdownDocument.Dialect) { self.dialect = dialect }
 
-  /// - Parameter columns: in a table's row, the number of cells. Further ones join the last.
+  /// - Parameter columns: For a table row, the number of columns. Extra cells join the last one.
   mutating func mask(_ line: String, columns: Int?) -> String {
     let needsMask: Bool =
       isInLiveValue || columns != nil || line.utf8.contains(where: Self.isSpecial)
@@ -62,14 +64,18 @@ struct InlineMasker {
     while let scalar = rest.first {
       let next: Unicode.Scalar? = rest.dropFirst().first
       switch scalar {
-      // A JSONPath ends with a brace of its own.
+      // In `}}}`, the first brace closes a JSONPath expression inside the live value.
       case "}" where isInLiveValue && next == "}" && rest.dropFirst(2).first != "}":
         take(2, as: [Masking.liveEnd])
         isInLiveValue = false
       case "!"..."~" where isInLiveValue: take(1, as: [Masking.masked(scalar)])
       case "`":
         let count: Int = rest.prefix { $0 == "`" }.count
-        openTicks = openTicks == 0 ? count : openTicks == count ? 0 : openTicks
+        if openTicks == 0 {
+          openTicks = count
+        } else if openTicks == count {
+          openTicks = 0
+        }
         take(count)
       case "\\"
       where openTicks == 0 && dialect == .lesson && Self.isLiteral(before: next, after: result):
@@ -129,7 +135,8 @@ struct InlineMasker {
         let stars = [Unicode.Scalar](rest.prefix { $0 == "*" })
         let before = result.last ?? " "
         let after = rest.dropFirst(stars.count).first ?? " "
-        // CommonMark ends no emphasis between punctuation and a letter, and Chinese has no spaces.
+        // CommonMark does not close emphasis between punctuation and a letter, and Chinese has no
+        // spaces, so pad the stars with fillers.
         let isPadded: Bool =
           (!before.isASCII || !after.isASCII || stars.count == 2)
           && !before.properties.isWhitespace && !after.properties.isWhitespace
@@ -144,7 +151,8 @@ struct InlineMasker {
     return String(decoding: result.map(\.value), as: UTF32.self)
   }
 
-  /// True for a backslash that Markdown has no use for, as in `C:\Users\me\.kube` and `kubernetes\.io`.
+  /// True for a backslash that is not meant as an escape, as in `C:\Users\me\.kube` and
+  /// `kubernetes\.io`.
   private static func isLiteral(before next: Unicode.Scalar?, after line: [Unicode.Scalar]) -> Bool
   {
     guard let next, ".,;:/$%=?@^\"'+-()".unicodeScalars.contains(next), line.last != "]" else {

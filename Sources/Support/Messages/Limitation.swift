@@ -1,12 +1,19 @@
-/// Something real that the model does not simulate. The tutor shows it as a note, once per subject.
+/// A valid feature of a real system that kubestep does not simulate. The tutor shows it as a note,
+/// once per subject.
+///
+/// Code that reads input lists the fields or options that it acts on, as
+/// `Cluster/Data/simulated-fields.txt` does, and calls `report` for all others. An absence must
+/// also be true or have a note: if a real system would have a file or an object that is missing
+/// here, `RealSystemFiles` and `BuiltInObjects` say so in *advice*.
 public struct Limitation: Hashable, Sendable {
   /// A noun phrase that names it, such as `docker events`.
   public let subject: Text
-  /// Complete sentences on what a real system does.
+  /// Complete sentences that say what a real system does.
   public let real: Text
-  /// Complete sentences on what to try here.
+  /// Complete sentences that say what to try instead.
   public let instead: Text
-  /// True for a doubt about an absence or an abridged view. It never changes a verdict.
+  /// True for a caveat about an absence or an abridged view. Only the learner sees advice: no check
+  /// or script does, so it never changes a verdict.
   public private(set) var isAdvice: Bool = false
 
   public init(_ subject: Text, real: Text, instead: Text) {
@@ -20,11 +27,11 @@ public struct Limitation: Hashable, Sendable {
     self.init(Text(subject, subject), real: real, instead: instead)
   }
 
-  /// Stands in for `real` when the user types a flag or word that no table lists.
+  /// The value of `real` for a flag or word that no table describes.
   public static let undescribed = Text(
     "The real program's documentation describes it.", "其作用请查阅真实程序的文档。")
 
-  /// A likely mistake of the user's, which is reported in place of a limitation that it resembles.
+  /// A likely mistake by the user, which is reported instead of a limitation that it resembles.
   public init(mistake: Text) { self.init(mistake, real: .none, instead: .none) }
 
   public var asAdvice: Limitation {

@@ -14,7 +14,7 @@
 ///
 /// An indented line continues a field, with the Chinese text or with more names. A text is either
 /// written out or named by a `$` field before the first heading. `instead` ends a row, and a row
-/// without `real` stands for any flag or word. `<name>` is a value that the code supplies.
+/// without `real` covers any flag or word. `<name>` is a value that the code supplies.
 package enum LimitationFile: String, Sendable {
   case api, build, clusters, compose, docker, helm, images, ingress, kubectl, networking, nodes,
     shell
@@ -59,7 +59,7 @@ package enum LimitationFile: String, Sendable {
 }
 
 extension Text {
-  /// A text that a file names, such as `$omit`.
+  /// Loads a named text, such as `$omit`, from a file.
   package init(_ name: String, in file: LimitationFile) {
     guard let field = file.fields(under: "").first(where: { $0.key == name }) else {
       preconditionFailure("\(file.rawValue).txt has no text \(name)")

@@ -12,7 +12,8 @@ public struct LimitationTable: Sendable {
       self.instead = instead
     }
 
-    /// A row that stands for any flag or word of a program. The table's `describe` looks each up.
+    /// A catch-all row for a program's flags or words. The table's `describe` supplies each
+    /// description.
     public init(other name: String, instead: Text) {
       self.init([name], real: Limitation.undescribed, instead: instead)
     }
@@ -20,7 +21,7 @@ public struct LimitationTable: Sendable {
 
   /// The heading in the manual.
   public let title: String
-  /// What precedes a name in a note, with its trailing space: `the Compose key `.
+  /// The text before a name in a note, with its trailing space: `the Compose key `.
   public let prefix: Text
   public let rows: [Row]
   private let describe: @Sendable (_ shown: String) -> Text?
@@ -35,7 +36,8 @@ public struct LimitationTable: Sendable {
     self.describe = describe
   }
 
-  /// The limitation listed under a name. `shownAs` replaces the name in the note, for rows that stand for many subjects.
+  /// The limitation listed under `name`. For a catch-all row, `shownAs` replaces the name in the
+  /// note.
   public subscript(name: String, shownAs shown: String? = nil) -> Limitation? {
     guard let row = rows.first(where: { $0.names.contains(name) }) else { return nil }
     let subject = Text(prefix.english + (shown ?? name), prefix.chinese + (shown ?? name))

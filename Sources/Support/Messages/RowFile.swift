@@ -43,7 +43,7 @@ package struct RowFile: Sequence, IteratorProtocol {
       return String(decoding: rest, as: UTF8.self)
     }
 
-    /// What is between the brackets of a `[heading]`.
+    /// The text between the brackets of a `[heading]`; nil for any other row.
     package var heading: Row? {
       guard bytes.first == UInt8(ascii: "["), bytes.last == UInt8(ascii: "]") else { return nil }
       return part(bytes.dropFirst().dropLast())
@@ -51,7 +51,7 @@ package struct RowFile: Sequence, IteratorProtocol {
 
     package var words: [String] { bytes.split(separator: UInt8(ascii: " ")).map { part($0).text } }
 
-    /// Splits it at a separator.
+    /// Splits the row at a separator, and throws unless the number of cells is within `count`.
     ///
     /// - Parameter joinsRest: true to leave further separators in the last cell that `count` allows.
     package func cells(

@@ -1,6 +1,7 @@
-/// How far words are from each other.
+/// Edit distance, for suggesting the correct spelling of a word.
 package enum Spelling {
-  /// Insertions, deletions, changes and swaps of neighbours between two words (Damerau-Levenshtein, optimal alignment).
+  /// The number of insertions, deletions, substitutions and adjacent swaps between two words
+  /// (Damerau-Levenshtein, optimal string alignment).
   package static func distance(_ left: String, _ right: String) -> Int {
     let left = Array(left.unicodeScalars)
     let right = Array(right.unicodeScalars)
@@ -22,7 +23,8 @@ package enum Spelling {
     return last[right.count]
   }
 
-  /// The nearest of several words, at most a third of the letters away; of equals the first.
+  /// The closest candidate whose distance is at most about a third of the word's length. The first
+  /// one wins a tie.
   package static func nearest(to word: String, among words: [String]) -> String? {
     let length = word.unicodeScalars.count
     guard length > 1, length < 40 else { return nil }

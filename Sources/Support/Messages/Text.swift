@@ -1,10 +1,10 @@
-/// A language that every text exists in.
+/// A language in which every user-facing message is written.
 public enum Language: String, Sendable, CaseIterable {
   case english = "en"
   case chinese = "zh-Hans"
 }
 
-/// One text in both languages: two authors' sentences, not a translation.
+/// A message in English and Chinese. Each version is written separately, not translated literally.
 public struct Text: Hashable, Sendable {
   public let english: String
   public let chinese: String

@@ -15,7 +15,7 @@ package struct CharacterClass: Hashable, Sendable {
   package mutating func add(_ scalar: Unicode.Scalar) { ranges.append(scalar...scalar) }
   package mutating func add(_ range: ClosedRange<Unicode.Scalar>) { ranges.append(range) }
 
-  /// Lets letters stand for both their cases.
+  /// Returns the class with the other case of each ASCII letter added.
   func foldingCase() -> CharacterClass {
     var result = self
     for range in ranges {
@@ -53,42 +53,44 @@ package struct CharacterClass: Hashable, Sendable {
   package static let word = CharacterClass(["a"..."z", "A"..."Z", "0"..."9", "_"..."_"])
   package static let space = CharacterClass([" "..." ", "\t"..."\r"])
 
-  /// Reads from behind the opening bracket; gives back where the text goes on behind the closing one.
+  /// Parses a bracket expression from just after its `[`. Returns the class and the index after its
+  /// `]`, or nil if it is not closed.
+  /// - Parameter negation: The characters that negate the class when they come first.
   static func parse(
     _ text: [Unicode.Scalar], at start: Int, negation: String
   ) -> (set: CharacterClass, end: Int)? {
     var set = CharacterClass()
-    var place = start
-    if place < text.count, negation.unicodeScalars.contains(text[place]) {
+    var position = start
+    if position < text.count, negation.unicodeScalars.contains(text[position]) {
       set.isNegated = true
-      place += 1
+      position += 1
     }
     var isFirst = true
-    while place < text.count, text[place] != "]" || isFirst {
+    while position < text.count, text[position] != "]" || isFirst {
       isFirst = false
-      if text[place] == "[", place + 1 < text.count, text[place + 1] == ":" {
+      if text[position] == "[", position + 1 < text.count, text[position + 1] == ":" {
         var name = ""
-        var end = place + 2
+        var end = position + 2
         while end < text.count, text[end] != ":" {
           name.unicodeScalars.append(text[end])
           end += 1
         }
         if end + 1 < text.count, text[end + 1] == "]", let ranges = named(name) {
           set.ranges += ranges
-          place = end + 2
+          position = end + 2
           continue
         }
       }
-      let low = text[place]
-      if place + 2 < text.count, text[place + 1] == "-", text[place + 2] != "]" {
-        if low <= text[place + 2] { set.add(low...text[place + 2]) }
-        place += 3
+      let low = text[position]
+      if position + 2 < text.count, text[position + 1] == "-", text[position + 2] != "]" {
+        if low <= text[position + 2] { set.add(low...text[position + 2]) }
+        position += 3
       } else {
         set.add(low)
-        place += 1
+        position += 1
       }
     }
-    guard place < text.count else { return nil }
-    return (set, place + 1)
+    guard position < text.count else { return nil }
+    return (set, position + 1)
   }
 }

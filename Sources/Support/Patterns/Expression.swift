@@ -1,4 +1,4 @@
-/// A regular expression as a tree (POSIX.1-2017, 9; with GNU's additions).
+/// The syntax tree of a regular expression (POSIX.1-2017, chapter 9, with GNU extensions).
 package indirect enum Expression: Sendable {
   case empty
   case set(CharacterClass)
@@ -7,25 +7,27 @@ package indirect enum Expression: Sendable {
   case sequence([Expression])
   case either([Expression])
   case group(Int, Expression)
-  /// Without a maximum when nil; a lazy one takes as little as it can.
+  /// A repetition. A nil `max` is unbounded, and a lazy repetition matches as little as possible.
   case repeated(Expression, min: Int, max: Int?, isLazy: Bool = false)
   /// A lookahead: an expression that must follow, or must not, and is not consumed.
   case ahead(Expression, isNegated: Bool)
 
+  /// A word boundary assertion: `\b`, `\B`, `\<` or `\>`.
   package enum WordEdge: Hashable, Sendable { case any, none, start, end }
 
-  /// The error for an invalid pattern, in GNU's words.
+  /// The error for an invalid pattern, worded as in the GNU tools.
   package struct Failure: Error {
     package let message: String
     /// True for a valid pattern with a back-reference, which is not simulated.
     package var hasBackReference: Bool = false
   }
 
-  /// Basic and extended expressions of POSIX, and Perl's, which take the first way that fits instead of the longest.
+  /// POSIX basic or extended syntax, which find the longest match, or Perl syntax, which finds the
+  /// first match in backtracking order.
   package enum Syntax: Hashable, Sendable { case basic, extended, perl }
 }
 
-/// Reads regular expressions.
+/// A recursive-descent parser for regular expressions.
 struct ExpressionReader {
   let text: [Unicode.Scalar]
   let syntax: Expression.Syntax
@@ -58,11 +60,12 @@ struct ExpressionReader {
     return Expression.Failure(message: "Unmatched \(sign)\(isExtended ? "" : " or \\\(sign)")")
   }
 
-  /// True when an operator stands here: bare in extended expressions, behind a backslash in basic ones.
+  /// True if an operator is at the current position. Operators are bare in extended syntax, and
+  /// follow a backslash in basic syntax.
   private func isAt(_ sign: Unicode.Scalar, distance: Int = 0) -> Bool {
-    let place = position + distance
-    if isExtended { return place < text.count && text[place] == sign }
-    return place + 1 < text.count && text[place] == "\\" && text[place + 1] == sign
+    let index = position + distance
+    if isExtended { return index < text.count && text[index] == sign }
+    return index + 1 < text.count && text[index] == "\\" && text[index + 1] == sign
   }
 
   mutating func takes(_ sign: Unicode.Scalar) -> Bool {
@@ -89,19 +92,20 @@ struct ExpressionReader {
         items.append(item)
         continue
       }
-      while let (low, high) = try count() {
+      while let (low, high) = try quantifier() {
         let isLazy = syntax == .perl && takes("?")
-        // A possessive count differs from a greedy one only in what it never tries.
+        // A possessive quantifier is treated as greedy.
         if syntax == .perl, !isLazy { _ = takes("+") }
         item = .repeated(item, min: low, max: high, isLazy: isLazy)
       }
       items.append(item)
     }
-    return items.count == 1 ? items[0] : items.isEmpty ? .empty : .sequence(items)
+    if items.isEmpty { return .empty }
+    return items.count == 1 ? items[0] : .sequence(items)
   }
 
-  /// `*`, `+`, `?`, `{m,n}`.
-  private mutating func count() throws(Expression.Failure) -> (Int, Int?)? {
+  /// Parses `*`, `+`, `?` or `{m,n}` into a minimum and an optional maximum.
+  private mutating func quantifier() throws(Expression.Failure) -> (Int, Int?)? {
     guard position < text.count else { return nil }
     if text[position] == "*" {
       position += 1
@@ -118,9 +122,9 @@ struct ExpressionReader {
       position += 1
       high = number()
     } else if low == nil {
-      return try noCount(start)
+      return try rejectQuantifier(start)
     }
-    guard takes("}") else { return try noCount(start) }
+    guard takes("}") else { return try rejectQuantifier(start) }
     if (low ?? 0) > 255 || (high ?? 0) > 255 {
       throw Expression.Failure(message: "Regular expression too big")
     }
@@ -130,9 +134,9 @@ struct ExpressionReader {
     return (low ?? 0, high)
   }
 
-  private mutating func noCount(_ start: Int) throws(Expression.Failure) -> (Int, Int?)? {
+  private mutating func rejectQuantifier(_ start: Int) throws(Expression.Failure) -> (Int, Int?)? {
     guard isExtended else { throw Expression.Failure(message: "Unmatched \\{") }
-    // An extended expression's brace that counts nothing means itself.
+    // In extended syntax, a brace that does not start a valid quantifier is a literal.
     position = start
     return nil
   }
@@ -152,7 +156,7 @@ struct ExpressionReader {
       var name: String?
       if syntax == .perl, takes("?") {
         switch try extensionOfGroup() {
-        case .name(let given): name = given
+        case .name(let groupName): name = groupName
         case .whole(let expression): return expression
         }
       }

@@ -2,7 +2,7 @@
 extension ExpressionReader {
   enum GroupExtension {
     case name(String)
-    /// A whole item; none for options that only change what follows.
+    /// A complete expression; nil for inline options, which only affect what follows.
     case whole(Expression?)
   }
 
@@ -26,7 +26,7 @@ extension ExpressionReader {
       return .whole(.ahead(inner, isNegated: sign == "!"))
     case ":": return .whole(try group())
     default:
-      // Options: only the case of letters matters here.
+      // Inline options. Only `i` has an effect.
       position -= 1
       var isOn = true
       while let option = next(), option != ")", option != ":" {
@@ -40,7 +40,7 @@ extension ExpressionReader {
     }
   }
 
-  /// The rest of a group that is not counted.
+  /// Parses the rest of a non-capturing group.
   private mutating func group() throws(Expression.Failure) -> Expression {
     let inner = try alternatives()
     guard takes(")") else { throw unmatched("(") }
@@ -49,7 +49,7 @@ extension ExpressionReader {
 
   private static let digit = CharacterClass(["0"..."9"])
 
-  /// The Perl meaning of an escaped letter; nil where POSIX's meaning holds.
+  /// The Perl meaning of an escaped character; nil if it has the POSIX meaning.
   mutating func perlEscape(_ scalar: Unicode.Scalar) -> Expression? {
     switch scalar {
     case "d": return .set(Self.digit)
@@ -63,7 +63,7 @@ extension ExpressionReader {
     }
   }
 
-  /// A class in square brackets, where a backslash has its meaning too.
+  /// Parses a bracket expression in Perl syntax, which allows backslash escapes.
   mutating func perlClass() throws(Expression.Failure) -> CharacterClass {
     var set = CharacterClass()
     if position < text.count, text[position] == "^" {
@@ -89,7 +89,8 @@ extension ExpressionReader {
     return foldsCase ? set.foldingCase() : set
   }
 
-  /// The next single character; a class such as `\d` or `[:alpha:]` is added whole.
+  /// Returns the next character. For a class such as `\d` or `[:alpha:]`, adds it to `set` and
+  /// returns nil.
   private mutating func classItem(_ set: inout CharacterClass) -> Unicode.Scalar? {
     let scalar = text[position]
     position += 1

@@ -1,4 +1,5 @@
-/// A pattern of file names, `case` and `${x%…}`: `*`, `?`, `[…]`; what was quoted means itself.
+/// A shell pattern with `*`, `?` and `[…]`, as used for file names, `case` and `${x%…}`. Quoted
+/// characters are literal.
 package struct Glob: Sendable {
   private enum Piece {
     case literal(Unicode.Scalar)
@@ -31,26 +32,26 @@ package struct Glob: Sendable {
     self.init(scalars, quoted: quoted)
   }
 
-  /// - Parameter quoted: whether each scalar means itself; none does where it is nil.
+  /// - Parameter quoted: Whether each scalar is literal; nil if none is quoted.
   package init(_ scalars: [Unicode.Scalar], quoted: [Bool]? = nil) {
-    var place = 0
-    while place < scalars.count {
-      let scalar = scalars[place]
-      let isPlain = quoted?[place] ?? false
-      place += 1
+    var position = 0
+    while position < scalars.count {
+      let scalar = scalars[position]
+      let isQuoted = quoted?[position] ?? false
+      position += 1
       switch scalar {
-      case "*" where !isPlain:
+      case "*" where !isQuoted:
         isPattern = true
         if case .star? = pieces.last { continue }
         pieces.append(.star)
-      case "?" where !isPlain:
+      case "?" where !isQuoted:
         isPattern = true
         pieces.append(.any)
-      case "[" where !isPlain:
-        if let (set, end) = CharacterClass.parse(scalars, at: place, negation: "!^") {
+      case "[" where !isQuoted:
+        if let (set, end) = CharacterClass.parse(scalars, at: position, negation: "!^") {
           isPattern = true
           pieces.append(.set(set))
-          place = end
+          position = end
         } else {
           pieces.append(.literal(scalar))
         }
@@ -65,31 +66,33 @@ package struct Glob: Sendable {
     return matches(text[...], &effort)
   }
 
-  /// The same for a part of a text; at most the product of both lengths in steps, and no more than are left.
+  /// Matches a slice, in steps proportional to the product of both lengths at most. Returns false
+  /// if that exceeds the effort limit.
   package func matches(_ text: ArraySlice<Unicode.Scalar>, _ effort: inout Effort) -> Bool {
-    var place = text.startIndex
+    var position = text.startIndex
     var piece = 0
-    var retry: (place: Int, piece: Int)?
+    // The most recent `*` and where its match ends, for backtracking.
+    var retry: (position: Int, piece: Int)?
     var steps = 0
     defer { effort.spend(steps / 8) }
-    while place < text.endIndex || piece < pieces.count {
+    while position < text.endIndex || piece < pieces.count {
       steps += 1
       if steps > 8 * effort.limit { return false }
       if piece < pieces.count {
         if case .star = pieces[piece] {
-          retry = (place, piece)
+          retry = (position, piece)
           piece += 1
           continue
         }
-        if place < text.endIndex, fits(pieces[piece], text[place]) {
-          place += 1
+        if position < text.endIndex, accepts(pieces[piece], text[position]) {
+          position += 1
           piece += 1
           continue
         }
       }
-      guard let back = retry, back.place < text.endIndex else { return false }
-      retry = (back.place + 1, back.piece)
-      place = back.place + 1
+      guard let back = retry, back.position < text.endIndex else { return false }
+      retry = (back.position + 1, back.piece)
+      position = back.position + 1
       piece = back.piece + 1
     }
     return true
@@ -97,7 +100,7 @@ package struct Glob: Sendable {
 
   package func matches(_ text: String) -> Bool { matches(Array(text.unicodeScalars)) }
 
-  private func fits(_ piece: Piece, _ scalar: Unicode.Scalar) -> Bool {
+  private func accepts(_ piece: Piece, _ scalar: Unicode.Scalar) -> Bool {
     switch piece {
     case .literal(let literal): literal == scalar
     case .any, .star: true

@@ -2,7 +2,8 @@
 package struct PathPattern: Sendable {
   private static let maximumSize: Int = 2_000
 
-  /// Each has one glob for each name. Nil stands for any number of names, and at the end for at least one.
+  /// Each alternative has one glob per path component. Nil matches any number of components, or at
+  /// least one if it comes last.
   private let alternatives: [[Glob?]]
   /// The cost of matching, for each character of the path.
   package let size: Int
@@ -81,7 +82,8 @@ package struct PathPattern: Sendable {
 
   package func matches(_ path: String) -> Bool { match(path).isWhole }
 
-  /// Whether the pattern matches the path, the path or a folder above it, and possibly something below it.
+  /// Matches a path. `isWhole` is true if the path itself matches, `isWithin` if the path or one of
+  /// its ancestors does, and `continuesBelow` if a descendant could.
   package func match(_ path: String) -> (isWhole: Bool, isWithin: Bool, continuesBelow: Bool) {
     let names: [[Unicode.Scalar]] = path.unicodeScalars.split(separator: "/").map(Array.init)
     var result = (isWhole: false, isWithin: false, continuesBelow: false)

@@ -1,7 +1,9 @@
-/// A compiled regular expression: a machine that takes each scalar once for all its states (Thompson, Pike).
+/// A compiled regular expression. It runs as a Pike VM, which advances all states of a Thompson NFA
+/// together, one scalar at a time.
 ///
-/// Time is the product of the text's and the expression's length, whatever the pattern. The match is the
-/// leftmost, and of those the longest, as POSIX wants; with Perl's syntax the first that a backtracking search finds.
+/// Matching takes time proportional to the lengths of the text and the pattern multiplied. POSIX
+/// syntax finds the leftmost longest match. Perl syntax finds the match that a backtracking search
+/// would find first.
 package struct Regex: Sendable {
   private enum Instruction: Sendable {
     case set(CharacterClass)
@@ -57,6 +59,8 @@ package struct Regex: Sendable {
     try self.init(String(escaped), extended: false, foldsCase: foldsCase)
   }
 
+  /// Compiles an expression. `.match` is appended as a placeholder for a jump or split whose target
+  /// is not known yet.
   private mutating func emit(_ expression: Expression) throws(Expression.Failure) {
     guard code.count < Self.limit else {
       throw Expression.Failure(message: "Regular expression too big")
@@ -74,8 +78,8 @@ package struct Regex: Sendable {
       code.append(.save(2 * number + 1))
     case .either(let branches):
       var ends: [Int] = []
-      for (place, branch) in branches.enumerated() {
-        guard place < branches.count - 1 else {
+      for (index, branch) in branches.enumerated() {
+        guard index < branches.count - 1 else {
           try emit(branch)
           break
         }
@@ -120,25 +124,27 @@ package struct Regex: Sendable {
   // MARK: Matching
 
   private struct Thread {
-    let place: Int
+    /// The index of the thread's next instruction.
+    let pc: Int
     let saves: [Int]
   }
 
-  /// Where the first match at or behind a place lies: start and end of the whole and of each group (-1 where none).
+  /// Finds the first match at or after `from`. Returns the start and end offsets of the match and
+  /// then of each group, with -1 for a group that did not participate.
   ///
-  /// Nothing is found any more once the effort is spent; whoever runs the program ends it then.
+  /// Returns nil once `effort` is spent. The caller must then stop the program.
   package func match(_ text: [Unicode.Scalar], from: Int = 0, _ effort: inout Effort) -> [Int]? {
     match(text, from: from, isAnchored: false, &effort)
   }
 
-  /// The texts of a match and its groups; nil where nothing fits.
+  /// The text of the first match and of each group; nil if there is no match.
   package func captures(in text: String) -> [String]? {
     let scalars = Array(text.unicodeScalars)
     var effort = Effort()
     guard let found = match(scalars, &effort) else { return nil }
-    return stride(from: 0, to: found.count, by: 2).map { place in
-      found[place] < 0 || found[place + 1] < 0
-        ? "" : String(String.UnicodeScalarView(scalars[found[place]..<found[place + 1]]))
+    return stride(from: 0, to: found.count, by: 2).map { index in
+      found[index] < 0 || found[index + 1] < 0
+        ? "" : String(String.UnicodeScalarView(scalars[found[index]..<found[index + 1]]))
     }
   }
 
@@ -161,10 +167,9 @@ package struct Regex: Sendable {
       if position < text.count {
         for thread in current {
           if let best, thread.saves[0] > best[0] { continue }
-          if case .set(let set) = code[thread.place], set.contains(text[position]) {
+          if case .set(let set) = code[thread.pc], set.contains(text[position]) {
             // Once a thread has matched, threads of lower priority are dropped.
-            if add(thread.place + 1, thread.saves, text, position + 1, &next, &seen, &best, &effort)
-            {
+            if add(thread.pc + 1, thread.saves, text, position + 1, &next, &seen, &best, &effort) {
               break
             }
           }
@@ -176,41 +181,42 @@ package struct Regex: Sendable {
     return best
   }
 
-  /// Follows what takes no scalar from a place on; `seen` keeps each state once for each position.
-  /// Gives back whether the search is over for all threads of lesser rank.
+  /// Adds the threads that are reachable from `start` without consuming input. `seen` ensures that
+  /// each instruction is visited once per position. Returns true if a match ends the search for all
+  /// threads of lower priority.
   private func add(
     _ start: Int, _ saves: [Int], _ text: [Unicode.Scalar], _ position: Int,
     _ threads: inout [Thread], _ seen: inout [Int], _ best: inout [Int]?,
     _ effort: inout Effort
   ) -> Bool {
-    var stack = [Thread(place: start, saves: saves)]
+    var stack = [Thread(pc: start, saves: saves)]
     while let thread = stack.popLast() {
-      let place = thread.place
-      if seen[place] == position { continue }
-      seen[place] = position
-      switch code[place] {
+      let pc = thread.pc
+      if seen[pc] == position { continue }
+      seen[pc] = position
+      switch code[pc] {
       case .set: threads.append(thread)
-      case .jump(let target): stack.append(Thread(place: target, saves: thread.saves))
+      case .jump(let target): stack.append(Thread(pc: target, saves: thread.saves))
       case .split(let first, let second):
-        stack.append(Thread(place: second, saves: thread.saves))
-        stack.append(Thread(place: first, saves: thread.saves))
+        stack.append(Thread(pc: second, saves: thread.saves))
+        stack.append(Thread(pc: first, saves: thread.saves))
       case .save(let slot):
         var saves = thread.saves
         saves[slot] = position
-        stack.append(Thread(place: place + 1, saves: saves))
+        stack.append(Thread(pc: pc + 1, saves: saves))
       case .start:
-        if position == 0 { stack.append(Thread(place: place + 1, saves: thread.saves)) }
+        if position == 0 { stack.append(Thread(pc: pc + 1, saves: thread.saves)) }
       case .end:
-        if position == text.count { stack.append(Thread(place: place + 1, saves: thread.saves)) }
+        if position == text.count { stack.append(Thread(pc: pc + 1, saves: thread.saves)) }
       case .edge(let edge):
         if holds(edge, text, position) {
-          stack.append(Thread(place: place + 1, saves: thread.saves))
+          stack.append(Thread(pc: pc + 1, saves: thread.saves))
         }
       case .ahead(let number, let isNegated):
         let isFound =
           inner[number].match(
             text, from: position, isAnchored: true, &effort) != nil
-        if isFound != isNegated { stack.append(Thread(place: place + 1, saves: thread.saves)) }
+        if isFound != isNegated { stack.append(Thread(pc: pc + 1, saves: thread.saves)) }
       case .match where takesFirst:
         best = thread.saves
         return true

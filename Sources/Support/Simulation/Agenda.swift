@@ -1,7 +1,8 @@
 import HeapModule
 
-/// The order in which events are due, by time and then by the order of scheduling; what each is about stands
-/// elsewhere, at its slot. So what a step after a snapshot copies of a long agenda is plain numbers, no references.
+/// The order of scheduled events: by time, then by order of scheduling. An entry holds only the
+/// slot where `EventQueue` stores the event, so the first write after a snapshot copies plain
+/// numbers and retains no references.
 public struct Agenda: Sendable {
   public struct Entry: Comparable, Sendable {
     public let at: Instant
@@ -21,41 +22,45 @@ public struct Agenda: Sendable {
   }
 
   public private(set) var now = Instant.zero
-  /// Entries of the near future that came in their order: most do, since most delays are alike.
-  private var line = Line()
-  /// The others.
+  /// A FIFO fast path for near-future entries that were scheduled in time order. Most are, because
+  /// most delays are equal.
+  private var inOrder = SortedQueue()
+  /// The remaining foreground entries.
   private var foreground = Heap<Entry>()
   /// Periodic events and timeouts, in a separate queue so that callers can ask whether anything else is due.
   private var background = Calendar()
   private var freeSlots = PagedArray<Int32>()
   private var slotCount: Int32 = 0
+  /// The number of event IDs issued so far.
   public private(set) var issued: UInt64 = 0
 
-  /// Microseconds; one entry that is far off would keep all after it out of the line.
+  /// The longest delay that `inOrder` accepts, in microseconds. One distant entry would force all
+  /// later ones into the heap.
   private static let nearFuture: Int64 = 1000
 
   public init() {}
 
   /// A queue whose entries are added in ascending order.
-  private struct Line: Sendable {
+  private struct SortedQueue: Sendable {
     private var entries: ContiguousArray<Entry> = []
-    /// How many at the front have been taken.
+    /// The number of entries at the front that have already been removed.
     private var taken = 0
 
     var count: Int { entries.count - taken }
     var first: Entry? { taken < entries.count ? entries[taken] : nil }
     var rest: ArraySlice<Entry> { ArraySlice(entries[taken...]) }
 
+    /// Appends an entry. Returns false, without appending, if that would break the order.
     mutating func add(_ entry: Entry) -> Bool {
       if taken < entries.count, entry < entries[entries.count - 1] { return false }
       entries.append(entry)
       return true
     }
 
-    mutating func remove(where isGone: (Entry) -> Bool) {
+    mutating func remove(where shouldRemove: (Entry) -> Bool) {
       entries.removeFirst(taken)
       taken = 0
-      entries.removeAll(where: isGone)
+      entries.removeAll(where: shouldRemove)
     }
 
     mutating func removeFirst() {
@@ -71,12 +76,12 @@ public struct Agenda: Sendable {
   }
 
   public var count: Int { foregroundCount + background.count }
-  public var foregroundCount: Int { line.count + foreground.count }
-  public var nextForeground: Entry? { isLineFirst ? line.first : foreground.min }
+  public var foregroundCount: Int { inOrder.count + foreground.count }
+  public var nextForeground: Entry? { isInOrderFirst ? inOrder.first : foreground.min }
   public var first: Entry? { isBackgroundFirst ? background.min : nextForeground }
 
-  private var isLineFirst: Bool {
-    guard let first = line.first else { return false }
+  private var isInOrderFirst: Bool {
+    guard let first = inOrder.first else { return false }
     guard let other = foreground.min else { return true }
     return first < other
   }
@@ -89,10 +94,10 @@ public struct Agenda: Sendable {
 
   /// All entries in order.
   public var sorted: [Entry] {
-    (Array(line.rest) + Array(foreground.unordered) + background.entries).sorted()
+    (Array(inOrder.rest) + Array(foreground.unordered) + background.entries).sorted()
   }
 
-  /// Enters an event at an instant that is not in the past (one that is, is due now).
+  /// Schedules an event and allocates its slot. An instant in the past is treated as now.
   public mutating func enter(at instant: Instant, background isBackground: Bool) -> Entry {
     issued += 1
     let slot: Int32
@@ -106,13 +111,13 @@ public struct Agenda: Sendable {
     let entry = Entry(at: max(instant, now), id: EventID(issued), slot: slot)
     if isBackground {
       background.insert(entry)
-    } else if entry.at.microseconds - now.microseconds > Self.nearFuture || !line.add(entry) {
+    } else if entry.at.microseconds - now.microseconds > Self.nearFuture || !inOrder.add(entry) {
       foreground.insert(entry)
     }
     return entry
   }
 
-  /// Takes the earliest entry and moves the clock to it.
+  /// Removes the earliest entry and advances the clock to it.
   public mutating func take() -> Entry? {
     guard let entry = takeFirst() else { return nil }
     freeSlots.append(entry.slot)
@@ -122,12 +127,12 @@ public struct Agenda: Sendable {
 
   private mutating func takeFirst() -> Entry? {
     if isBackgroundFirst { return background.popMin() }
-    guard isLineFirst else { return foreground.popMin() }
-    defer { line.removeFirst() }
-    return line.first
+    guard isInOrderFirst else { return foreground.popMin() }
+    defer { inOrder.removeFirst() }
+    return inOrder.first
   }
 
-  /// Forgets all that is due; the clock and the numbering stay.
+  /// Removes all entries, but keeps the clock and the ID counter.
   public mutating func removeAll() {
     let now = now
     let issued = issued
@@ -136,16 +141,16 @@ public struct Agenda: Sendable {
     self.issued = issued
   }
 
-  /// Takes out the entries whose slots are named, at whatever time they are due; O(n).
-  public mutating func remove(where isGone: (_ slot: Int32) -> Bool) {
-    let all = Array(line.rest) + foreground.unordered + background.entries
-    for entry in all where isGone(entry.slot) { freeSlots.append(entry.slot) }
-    line.remove { isGone($0.slot) }
-    foreground = Heap(foreground.unordered.filter { !isGone($0.slot) })
-    background.remove { isGone($0.slot) }
+  /// Removes the entries whose slots match, in O(n).
+  public mutating func remove(where shouldRemove: (_ slot: Int32) -> Bool) {
+    let all = Array(inOrder.rest) + foreground.unordered + background.entries
+    for entry in all where shouldRemove(entry.slot) { freeSlots.append(entry.slot) }
+    inOrder.remove { shouldRemove($0.slot) }
+    foreground = Heap(foreground.unordered.filter { !shouldRemove($0.slot) })
+    background.remove { shouldRemove($0.slot) }
   }
 
-  /// Moves the clock forward where nothing is due before.
+  /// Advances the clock. No entry may be due before `instant`.
   public mutating func advance(to instant: Instant) {
     precondition(first.map { instant <= $0.at } ?? true)
     now = max(now, instant)

@@ -1,23 +1,25 @@
 import HeapModule
 
-/// Entries that are far apart, in leaves of about a second each: after a snapshot a change copies the leaf that is open
-/// or the one that it writes on, and not what all nodes of a large cluster wait for.
+/// A calendar queue for background events, with buckets of about one second (2^20 microseconds). A
+/// write after a snapshot copies only the bucket that it changes, not the timers of every node in a
+/// large cluster.
 struct Calendar: Sendable {
-  private struct Leaf: Sendable {
+  private struct Bucket: Sendable {
     let number: Int64
     var entries: ContiguousArray<Agenda.Entry>
   }
 
-  /// The earliest leaf, and what was entered before its end since; empty only when there is nothing at all.
+  /// The entries of the earliest bucket, and any earlier ones added since. It is empty only if the
+  /// whole queue is.
   private var open = Heap<Agenda.Entry>()
   private var openNumber = Int64.min
-  /// The later leaves, the earliest last.
-  private var later: ContiguousArray<Leaf> = []
+  /// The later buckets, with the earliest last.
+  private var later: ContiguousArray<Bucket> = []
   private(set) var count = 0
 
   var min: Agenda.Entry? { open.min }
 
-  /// All entries, in no order that means anything.
+  /// All entries, in no particular order.
   var entries: [Agenda.Entry] { Array(open.unordered) + later.flatMap(\.entries) }
 
   private static func number(_ entry: Agenda.Entry) -> Int64 { entry.at.microseconds >> 20 }
@@ -30,28 +32,28 @@ struct Calendar: Sendable {
       openNumber = number
       return open.insert(entry)
     }
-    var place = later.count
-    while place > 0, later[place - 1].number < number { place -= 1 }
-    if place > 0, later[place - 1].number == number {
-      later[place - 1].entries.append(entry)
+    var index = later.count
+    while index > 0, later[index - 1].number < number { index -= 1 }
+    if index > 0, later[index - 1].number == number {
+      later[index - 1].entries.append(entry)
     } else {
-      later.insert(Leaf(number: number, entries: [entry]), at: place)
+      later.insert(Bucket(number: number, entries: [entry]), at: index)
     }
   }
 
   mutating func popMin() -> Agenda.Entry? {
     guard let entry = open.popMin() else { return nil }
     count -= 1
-    if open.isEmpty, let leaf = later.popLast() {
-      openNumber = leaf.number
-      open = Heap(leaf.entries)
+    if open.isEmpty, let bucket = later.popLast() {
+      openNumber = bucket.number
+      open = Heap(bucket.entries)
     }
     return entry
   }
 
-  mutating func remove(where isGone: (Agenda.Entry) -> Bool) {
-    let left = entries.filter { !isGone($0) }
+  mutating func remove(where shouldRemove: (Agenda.Entry) -> Bool) {
+    let remaining = entries.filter { !shouldRemove($0) }
     self = Calendar()
-    for entry in left.sorted() { insert(entry) }
+    for entry in remaining.sorted() { insert(entry) }
   }
 }

@@ -5,9 +5,10 @@ import Synchronization
 /// Every snapshot of a world shares this object. Each `read` gives the same result as the first, so
 /// rewinding stays deterministic, and the model cannot observe which reads were noted.
 package final class DeferredFile: Hashable, Sendable {
-  /// What a transcript holds about a file that nothing has read.
+  /// What a transcript records about a file that has not been read.
   package struct Metadata: Hashable, Sendable {
-    /// Tells the versions of one path apart: `DIGEST`, `DIGEST#SERIAL`, or `#SERIAL` for a likely secret.
+    /// Distinguishes the versions of one path: `DIGEST`, `DIGEST#SERIAL`, or `#SERIAL` for a likely
+    /// secret.
     package let version: String
     package let size: Int
     /// True for a file that `ADD` unpacks.
@@ -23,7 +24,7 @@ package final class DeferredFile: Hashable, Sendable {
     package var digest: String { String(version.prefix { $0 != "#" }) }
   }
 
-  /// What programs got from the file.
+  /// The content that programs have read, which the transcript must record.
   package enum Access: Hashable, Sendable {
     case whole(String)
     /// The parts that were used, on their original lines.
@@ -72,7 +73,8 @@ package final class DeferredFile: Hashable, Sendable {
   /// The content, for a parser that calls `use` for every part that affects its result. A replay gets only those parts.
   package func scan() -> String { state.withLock { $0.text ?? $0.recordedExcerpt } }
 
-  /// - Parameter range: offsets into the Unicode scalars of `scan()`.
+  /// Marks a part of the content as used, so that the transcript records it.
+  /// - Parameter range: Offsets into the Unicode scalars of `scan()`.
   package func use(_ range: Range<Int>) {
     state.withLock { state in
       guard state.text != nil, !state.isRead else { return }

@@ -10,21 +10,21 @@ public struct EventQueue<Signal: Sendable>: Sendable {
   @inlinable public var count: Int { agenda.count }
   @inlinable public var isEmpty: Bool { agenda.count == 0 }
   @inlinable public var nextInstant: Instant? { agenda.first?.at }
-  /// How many events are due that are not background.
+  /// The number of pending events that are not background events.
   @inlinable public var foregroundCount: Int { agenda.foregroundCount }
 
-  /// The next events in order; for looking, not for the step path. O(n log n).
+  /// The next events in order. It takes O(n log n), so use it only for inspection.
   public func upcoming(limit: Int) -> [Event<Signal>] {
     agenda.sorted.prefix(limit).compactMap { slots[Int($0.slot)] }
   }
 
-  /// When the next event is due that is not background.
+  /// The time of the next event that is not a background event.
   @inlinable public var nextForegroundInstant: Instant? { agenda.nextForeground?.at }
 
-  /// How many events have been scheduled so far; the next one's number is one more.
+  /// The number of events scheduled so far, which is also the ID of the latest one.
   @inlinable public var scheduledCount: UInt64 { agenda.issued }
 
-  /// Schedules at an instant that is not in the past (one that is, happens now).
+  /// Schedules an event. An instant in the past is treated as now.
   @inlinable @discardableResult
   public mutating func schedule(
     _ signal: Signal, at instant: Instant, cause: EventID?, background isBackground: Bool = false
@@ -43,7 +43,7 @@ public struct EventQueue<Signal: Sendable>: Sendable {
     schedule(signal, at: now + delay, cause: cause)
   }
 
-  /// Takes the earliest event and moves the clock to it.
+  /// Removes the earliest event and advances the clock to it.
   @inlinable public mutating func next() -> Event<Signal>? {
     guard let entry = agenda.take() else { return nil }
     let event = slots[Int(entry.slot)]
@@ -51,21 +51,21 @@ public struct EventQueue<Signal: Sendable>: Sendable {
     return event
   }
 
-  /// Cancels scheduled events whose recipient is gone; O(n).
-  @inlinable public mutating func cancel(where isMeant: (Signal) -> Bool) {
-    let gone = slots.indices.filter { place in slots[place].map { isMeant($0.signal) } ?? false }
-    if gone.isEmpty { return }
-    let isGone = Set(gone)
-    agenda.remove { isGone.contains(Int($0)) }
-    for place in gone { slots[place] = nil }
+  /// Cancels the matching events, such as those for a recipient that no longer exists, in O(n).
+  @inlinable public mutating func cancel(where matches: (Signal) -> Bool) {
+    let canceled = slots.indices.filter { slot in slots[slot].map { matches($0.signal) } ?? false }
+    if canceled.isEmpty { return }
+    let canceledSlots = Set(canceled)
+    agenda.remove { canceledSlots.contains(Int($0)) }
+    for slot in canceled { slots[slot] = nil }
   }
 
-  /// Forgets all that is due; the clock and the numbering stay.
+  /// Removes all events, but keeps the clock and the ID counter.
   public mutating func removeAll() {
     agenda.removeAll()
     slots = PagedArray()
   }
 
-  /// Moves the clock forward where nothing is due before.
+  /// Advances the clock. No event may be due before `instant`.
   @inlinable public mutating func advance(to instant: Instant) { agenda.advance(to: instant) }
 }

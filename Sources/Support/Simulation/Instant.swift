@@ -1,4 +1,4 @@
-/// A span of model time in milliseconds.
+/// A duration of simulated time in milliseconds.
 public struct Milliseconds: Hashable, Comparable, Sendable {
   public var count: Int64
 
@@ -20,7 +20,8 @@ public struct Milliseconds: Hashable, Comparable, Sendable {
   }
 }
 
-/// A moment of model time: microseconds since the world's fixed epoch, so that packets and API calls share a clock.
+/// A point in simulated time, in microseconds since the world's fixed epoch. Packets and API calls
+/// share this clock.
 public struct Instant: Hashable, Comparable, Sendable {
   public var microseconds: Int64
 

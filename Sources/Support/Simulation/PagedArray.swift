@@ -1,21 +1,22 @@
 /// An append-friendly array in pages: copies share pages, and a write after a copy copies one page.
 ///
-/// Plain arrays copy whole after a snapshot, which at 150,000 elements costs milliseconds; this copies one page of
-/// 128 elements, its sheaf of 128 pages, and the list of sheaves. Public, as all of this module is: the optimiser
-/// fits generic code to its elements only where it may look into it from outside.
+/// The first write to a copied `Array` copies all of it, which takes milliseconds at 150,000
+/// elements. This type copies one page of 128 elements, its *sheaf* (a group of 128 pages), and the
+/// list of sheaves. It is public so that the optimizer can specialize it in other modules.
 public struct PagedArray<Element: Sendable>: Sendable {
   @usableFromInline typealias Page = ContiguousArray<Element>
   @usableFromInline typealias Sheaf = ContiguousArray<Page>
   @inlinable static var pageSize: Int { 128 }
   /// The full pages before the tail.
   @usableFromInline var sheaves: ContiguousArray<Sheaf> = []
-  /// The last page. It stands apart because most arrays have no other, and every append goes there.
+  /// The last page. It is stored separately because most arrays have only one page, and every
+  /// append goes there.
   @usableFromInline var tail: Page = []
   @usableFromInline var tailStart = 0
 
   @inlinable public init() {}
 
-  /// So many times one element: page by page, which costs far less than to append them.
+  /// Fills whole pages at once, which is much faster than appending each element.
   @inlinable public init(repeating element: Element, count: Int) {
     let page = Page(repeating: element, count: Swift.min(count, Self.pageSize))
     while count - tailStart > Self.pageSize { shelve(page) }
@@ -29,7 +30,8 @@ public struct PagedArray<Element: Sendable>: Sendable {
   @inlinable public var last: Element? { isEmpty ? nil : self[count - 1] }
 
   @inlinable public subscript(index: Int) -> Element {
-    // In place and with one `yield`: else the optimiser copies the element, which retains everything in it.
+    // Read in place with a single `yield`. Otherwise the optimizer copies the element, which
+    // retains everything in it.
     _read {
       let page = index < tailStart ? sheaves[index >> 14][(index >> 7) & 127] : tail
       precondition(index < count)

@@ -1,16 +1,17 @@
-/// A dictionary that may grow with the world, of which copies are taken all the time.
+/// A dictionary for large state that is copied often.
 ///
-/// A look-up reads one cell and one row; a write after a copy copies a page of each, where a `Dictionary` would be
-/// copied whole. The order of the entries follows from the writes alone, so it is the same in every process.
+/// A lookup reads one index cell and one row. A write after a copy duplicates one page of each,
+/// whereas a `Dictionary` would be copied whole. The iteration order depends only on the sequence
+/// of writes, so it is the same in every process.
 public struct PagedDictionary<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   @usableFromInline var index = SlotIndex()
   @usableFromInline var rows = PagedArray<Row>()
-  /// The row whose entry went last, or -1; each such row names the one before.
+  /// The head of the free list of rows, or -1. The list is linked through `nextVacant`.
   @usableFromInline var vacant: Int32 = -1
 
-  /// One entry, or the room of one that is gone.
+  /// An entry, or a vacant row if `value` is nil.
   @usableFromInline struct Row: Sendable {
-    /// Stays when the entry is gone: no cell leads to it then.
+    /// Stale in a vacant row, which no index cell refers to.
     @usableFromInline var key: Key
     @usableFromInline var value: Value?
     @usableFromInline var nextVacant: Int32 = -1
@@ -27,8 +28,8 @@ public struct PagedDictionary<Key: Hashable & Sendable, Value: Sendable>: Sendab
   @inlinable public var isEmpty: Bool { index.count == 0 }
 
   @inlinable func slot(_ key: Key, _ hash: Int) -> Int? {
-    var place = index.start(hash)
-    while let slot = index.next(hash, &place) { if rows[slot].key == key { return slot } }
+    var cursor = index.start(hash)
+    while let slot = index.next(hash, &cursor) { if rows[slot].key == key { return slot } }
     return nil
   }
 
@@ -70,7 +71,7 @@ public struct PagedDictionary<Key: Hashable & Sendable, Value: Sendable>: Sendab
     _modify {
       let hash = key._rawHashValue(seed: 0)
       if let slot = slot(key, hash) {
-        // In place: a value that was taken out would be shared with the table, and copied when it is changed.
+        // Mutate in place: a copy would share storage with the table and trigger copy-on-write.
         // swift-format-ignore: NeverForceUnwrap
         yield &rows[slot].value!
       } else {

@@ -1,4 +1,4 @@
-/// A set that may grow with the world: the keys of a `PagedDictionary`.
+/// A set for large state that is copied often, stored as the keys of a `PagedDictionary`.
 public struct PagedSet<Element: Hashable & Sendable>: Sendable, Sequence {
   @usableFromInline var table = PagedDictionary<Element, Bool>()
 
@@ -9,7 +9,7 @@ public struct PagedSet<Element: Hashable & Sendable>: Sendable, Sequence {
   @inlinable public func contains(_ element: Element) -> Bool { table.contains(element) }
   @inlinable public func makeIterator() -> Array<Element>.Iterator { table.keys.makeIterator() }
 
-  /// Adds an element; false when it was there already.
+  /// Inserts an element. Returns false if it was already present.
   @discardableResult
   @inlinable public mutating func insert(_ element: Element) -> Bool {
     let hash = element._rawHashValue(seed: 0)
@@ -18,7 +18,7 @@ public struct PagedSet<Element: Hashable & Sendable>: Sendable, Sequence {
     return true
   }
 
-  /// Takes an element out; false when it was not there.
+  /// Removes an element. Returns false if it was not present.
   @discardableResult
   @inlinable public mutating func remove(_ element: Element) -> Bool {
     table.removeValue(forKey: element) != nil

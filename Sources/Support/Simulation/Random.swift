@@ -1,4 +1,5 @@
-/// The model's own seeded generator (SplitMix64, Steele et al. 2014): the same on every machine and toolchain.
+/// A seeded random number generator (SplitMix64, Steele et al. 2014) that gives the same sequence
+/// on every machine and toolchain.
 public struct Random: Hashable, Sendable {
   private var state: UInt64
 
@@ -12,13 +13,14 @@ public struct Random: Hashable, Sendable {
     return mixed ^ (mixed >> 31)
   }
 
-  /// A number in 0..<bound without bias that matters (Lemire 2019, high word of the product).
+  /// A number in `0..<bound` with negligible bias (Lemire 2019, high word of the product).
   public mutating func below(_ bound: Int) -> Int {
     precondition(bound > 0)
     return Int(next().multipliedFullWidth(by: UInt64(bound)).high)
   }
 
-  /// A generator of its own for one concern, so that draws in one place do not shift those in another.
+  /// Derives an independent generator, so that draws for one purpose do not shift those for
+  /// another.
   public func derived(_ stream: UInt64) -> Random {
     var root = Random(seed: state ^ (stream &* 0xD134_2543_DE82_EF95))
     return Random(seed: root.next())
@@ -26,16 +28,17 @@ public struct Random: Hashable, Sendable {
 
   private static let suffixAlphabet = Array("bcdfghjklmnpqrstvwxz2456789".utf8)
 
-  /// As `rand.String` of k8s.io/apimachinery: no vowels and no look-alikes.
+  /// A name suffix like that of `rand.String` in k8s.io/apimachinery, without vowels or look-alike
+  /// characters.
   public mutating func suffix(length: Int) -> String {
     let alphabet = Self.suffixAlphabet
     return String(unsafeUninitializedCapacity: length) { bytes in
-      for place in 0..<length { bytes[place] = alphabet[below(alphabet.count)] }
+      for offset in 0..<length { bytes[offset] = alphabet[below(alphabet.count)] }
       return length
     }
   }
 
-  /// So many draws in base 16, sixteen digits each.
+  /// A random hexadecimal string of `16 * words` digits.
   public mutating func hexadecimal(words: Int) -> String {
     String(unsafeUninitializedCapacity: 16 * words) { bytes in
       let bytes = UnsafeMutableRawBufferPointer(bytes)
@@ -53,7 +56,7 @@ public struct Random: Hashable, Sendable {
     let high = (next() & ~0xF000) | 0x4000
     let low = (next() & ~(3 << 62)) | (2 << 62)
     return String(unsafeUninitializedCapacity: 36) { bytes in
-      for place in [8, 13, 18, 23] { bytes[place] = UInt8(ascii: "-") }
+      for offset in [8, 13, 18, 23] { bytes[offset] = UInt8(ascii: "-") }
       let bytes = UnsafeMutableRawBufferPointer(bytes)
       let second = eightDigits(high)
       let third = eightDigits(low >> 32)
@@ -68,38 +71,38 @@ public struct Random: Hashable, Sendable {
   }
 }
 
-/// The lower 32 bits in base 16 as eight ASCII bytes, the first digit in the lowest byte: all digits at once, since every
-/// object that is made is given a UUID.
+/// Converts the low 32 bits to eight ASCII hex digits, with the first digit in the lowest byte. It
+/// converts all digits at once for speed, because every new object gets a UUID.
 private func eightDigits(_ number: UInt64) -> UInt64 {
   var spread = number & 0xFFFF_FFFF
   spread = (spread | spread << 16) & 0x0000_FFFF_0000_FFFF
   spread = (spread | spread << 8) & 0x00FF_00FF_00FF_00FF
   spread = (spread | spread << 4) & 0x0F0F_0F0F_0F0F_0F0F
-  // One in each byte whose digit is a letter.
+  // 1 in each byte whose digit is a letter.
   let letters = ((spread &+ 0x0606_0606_0606_0606) >> 4) & 0x0101_0101_0101_0101
   return (spread &+ 0x3030_3030_3030_3030 &+ letters &* 0x27).byteSwapped.littleEndian
 }
 
 extension UnsafeMutableRawBufferPointer {
   fileprivate func write<Number: FixedWidthInteger & BitwiseCopyable>(
-    _ number: Number, at place: Int
+    _ number: Number, at offset: Int
   ) {
-    storeBytes(of: number, toByteOffset: place, as: Number.self)
+    storeBytes(of: number, toByteOffset: offset, as: Number.self)
   }
 }
 
-/// The low digits of a number in base 16, in lower case, padded with zeros.
+/// The lowest hex digits of a number, in lowercase and padded with zeros.
 public func hexadecimal(_ number: UInt64, digits: Int) -> String {
   String(unsafeUninitializedCapacity: digits) { bytes in
-    for place in 0..<digits {
-      let digit = UInt8(truncatingIfNeeded: number >> UInt64((digits - 1 - place) * 4)) & 15
-      bytes[place] = digit < 10 ? digit + UInt8(ascii: "0") : digit - 10 + UInt8(ascii: "a")
+    for offset in 0..<digits {
+      let digit = UInt8(truncatingIfNeeded: number >> UInt64((digits - 1 - offset) * 4)) & 15
+      bytes[offset] = digit < 10 ? digit + UInt8(ascii: "0") : digit - 10 + UInt8(ascii: "a")
     }
     return digits
   }
 }
 
-/// A text, a dot and sixteen digits in base 16, made in one piece.
+/// Returns `text`, a dot and 16 hex digits, built in one allocation.
 public func hexadecimal(_ number: UInt64, after text: String) -> String {
   let length = text.utf8.count
   return String(unsafeUninitializedCapacity: length + 17) { bytes in

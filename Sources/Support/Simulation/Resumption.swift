@@ -1,10 +1,11 @@
-/// Thrown by a program that cannot go on until the world has answered it.
+/// Thrown by a program that must wait for the response to a call.
 public struct Suspended: Error { public init() {} }
 
-/// The answers that a program has had so far.
+/// The log of the responses that a program's calls have received.
 ///
-/// A program is straight-line code. To resume it, it is run again from its start over this log: calls that
-/// are answered return at once, and the first that is not suspends it. So its whole state is a value.
+/// A program is sequential code. To resume it, run it again from the start with this tape: a call
+/// that has a response returns at once, and the first call without one throws `Suspended`. The
+/// program's whole state is therefore a value.
 public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
   /// The difference between two states of a tape.
   public struct Delta: Sendable {
@@ -18,18 +19,19 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
   private var keptCount: Int = 0
   /// The call that the program waits for.
   public private(set) var pending: Call?
-  /// How many answers this run has used.
+  /// The number of answers that this run has consumed.
   public private(set) var position = 0
 
   public init() {}
 
-  /// To be called before each run.
+  /// Resets the position. Call it before each run.
   public mutating func rewind() {
     position = 0
     keptCount = answers.count
     pending = nil
   }
 
+  /// Returns the next recorded answer, or records the call as pending and suspends.
   public mutating func perform(_ call: Call) throws(Suspended) -> Answer {
     guard position < answers.count else {
       pending = call
@@ -39,22 +41,23 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
     return answers[position]
   }
 
-  /// A call that the world can answer on the spot; the answer is kept, so that a later run sees the same.
+  /// Performs a call that needs no waiting. Its answer is recorded, so later runs see the same one.
   public mutating func perform(at once: () -> Answer) -> Answer {
     if position == answers.count { answers.append(once()) }
     defer { position += 1 }
     return answers[position]
   }
 
-  /// Drops the answers that this run has used: the program will go on from a state of its own instead.
+  /// Discards the consumed answers, for a program that will resume from its own saved state
+  /// instead.
   public mutating func forgetUsed() {
     replaceUsed(from: 0, with: nil)
   }
 
-  /// The answer that the next call gets; nil where it has none yet.
+  /// The answer that the next call will get; nil if it is not recorded yet.
   public var next: Answer? { position < answers.count ? answers[position] : nil }
 
-  /// Lets one answer stand for all that this run has used since a position.
+  /// Replaces the answers consumed since `start` with a single answer.
   public mutating func fold(from start: Int, into answer: Answer) {
     replaceUsed(from: start, with: answer)
   }
@@ -86,13 +89,13 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
     pending = delta.pending
   }
 
-  /// Answers the pending call within the run that made it, which then goes on.
+  /// Answers the pending call and consumes the answer, so that the current run can continue.
   public mutating func settle(_ answer: Answer) {
     resolve(answer)
     position += 1
   }
 
-  /// True when this run has used any answer.
+  /// True if this run has consumed any answer.
   public var hasUsed: Bool { position > 0 }
 
   /// Answers the pending call.

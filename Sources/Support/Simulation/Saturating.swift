@@ -5,18 +5,21 @@ infix operator *| : MultiplicationPrecedence
 
 extension FixedWidthInteger {
   public static func +| (left: Self, right: Self) -> Self {
-    let (sum, isBeyond) = left.addingReportingOverflow(right)
-    return isBeyond ? (right < 0 ? .min : .max) : sum
+    let (sum, overflows) = left.addingReportingOverflow(right)
+    guard overflows else { return sum }
+    return right < 0 ? .min : .max
   }
 
   public static func -| (left: Self, right: Self) -> Self {
-    let (difference, isBeyond) = left.subtractingReportingOverflow(right)
-    return isBeyond ? (right > 0 ? .min : .max) : difference
+    let (difference, overflows) = left.subtractingReportingOverflow(right)
+    guard overflows else { return difference }
+    return right > 0 ? .min : .max
   }
 
   public static func *| (left: Self, right: Self) -> Self {
-    let (product, isBeyond) = left.multipliedReportingOverflow(by: right)
-    return isBeyond ? ((left < 0) == (right < 0) ? .max : .min) : product
+    let (product, overflows) = left.multipliedReportingOverflow(by: right)
+    guard overflows else { return product }
+    return (left < 0) == (right < 0) ? .max : .min
   }
 }
 
@@ -35,6 +38,7 @@ extension Int64 {
 
   /// The ceiling of the quotient; 0 unless the divisor is positive.
   public func dividedRoundingUp(by divisor: Int64) -> Int64 {
-    divisor > 0 ? self / divisor + (self % divisor > 0 ? 1 : 0) : 0
+    guard divisor > 0 else { return 0 }
+    return self / divisor + (self % divisor > 0 ? 1 : 0)
   }
 }

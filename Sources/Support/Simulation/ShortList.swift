@@ -1,4 +1,5 @@
-/// A list that mostly has one element, which then needs no room of its own.
+/// A list that stores its first element inline, so the common case of one element allocates
+/// nothing.
 public struct ShortList<Element: Sendable>: Sendable {
   @usableFromInline var first: Element?
   @usableFromInline var others: [Element] = []
@@ -16,21 +17,21 @@ public struct ShortList<Element: Sendable>: Sendable {
     first = others.isEmpty ? nil : others.removeFirst()
   }
 
-  @inlinable public func firstIndex(where holds: (Element) -> Bool) -> Int? {
+  @inlinable public func firstIndex(where predicate: (Element) -> Bool) -> Int? {
     guard let first else { return nil }
-    if holds(first) { return 0 }
-    return others.firstIndex(where: holds).map { $0 + 1 }
+    if predicate(first) { return 0 }
+    return others.firstIndex(where: predicate).map { $0 + 1 }
   }
 
-  @inlinable public subscript(place: Int) -> Element {
-    // In place: a copy would retain everything in the element.
+  @inlinable public subscript(index: Int) -> Element {
+    // Access in place, because a copy would retain everything in the element.
     _read {
       // swift-format-ignore: NeverForceUnwrap
-      if place == 0 { yield first! } else { yield others[place - 1] }
+      if index == 0 { yield first! } else { yield others[index - 1] }
     }
     _modify {
       // swift-format-ignore: NeverForceUnwrap
-      if place == 0 { yield &first! } else { yield &others[place - 1] }
+      if index == 0 { yield &first! } else { yield &others[index - 1] }
     }
   }
 }

@@ -21,6 +21,7 @@ package enum Shortcut: CaseIterable, Sendable {
 
   @TaskLocal package static var allows: @Sendable (Shortcut) -> Bool = { _ in true }
 
-  /// Read it last in a condition, so that a test sees where the shortcut applies.
+  /// Test this last in a condition, so that it is read only where the shortcut would apply, which
+  /// tests rely on.
   package var isEnabled: Bool { Self.allows(self) }
 }

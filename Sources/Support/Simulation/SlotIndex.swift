@@ -1,42 +1,42 @@
-/// Finds slots by the hashes of their keys: open addressing, with the keys themselves left where they are.
+/// An open-addressing hash table from keys' hashes to slot numbers. The caller stores the keys.
 ///
-/// A cell holds 32 bits of the hash beside the slot, so that hardly a wrong key is ever looked at, and growing asks for
-/// none.
+/// A cell holds 32 bits of the hash in its high half and the slot in its low half. A lookup
+/// therefore rarely compares a wrong key, and growing the table needs no keys.
 public struct SlotIndex: Sendable {
   public init() {}
 
   @inlinable static var free: UInt64 { 0 }
   /// The tombstone of a removed entry; searches continue past it.
   @inlinable static var left: UInt64 { 1 }
-  /// Slots are kept with this added.
+  /// The offset added to a stored slot, which distinguishes it from a free cell or a tombstone.
   @inlinable static var firstSlot: UInt64 { 2 }
 
   @usableFromInline var cells = PagedArray<UInt64>()
-  /// Cells that are not free.
+  /// The number of cells that are not free, including tombstones.
   @usableFromInline var used = 0
   public private(set) var count = 0
 
-  /// Where a search for a hash begins.
+  /// The initial cursor for `next`.
   @inlinable public func start(_ hash: Int) -> Int {
     count == 0 ? 0 : Int(Self.fragment(hash)) & (cells.count - 1)
   }
 
-  /// The next candidate slot for a hash; advances `place` past its cell.
+  /// Returns the next candidate slot for a hash, and advances `cursor` past its cell.
   ///
-  /// Without a closure that says whether it is: that would have to hold what it looks at.
-  @inlinable public func next(_ hash: Int, _ place: inout Int) -> Int? {
+  /// The caller compares the key. A comparison closure would have to capture the caller's storage.
+  @inlinable public func next(_ hash: Int, _ cursor: inout Int) -> Int? {
     guard count > 0 else { return nil }
     let fragment = Self.fragment(hash)
     let mask = cells.count - 1
     while true {
-      let cell = cells[place]
+      let cell = cells[cursor]
       if cell == Self.free { return nil }
-      place = (place + 1) & mask
+      cursor = (cursor + 1) & mask
       if cell >> 32 == fragment, cell & 0xFFFF_FFFF >= Self.firstSlot { return Self.slot(in: cell) }
     }
   }
 
-  /// Enters a key that is not there.
+  /// Inserts the slot of a key that is not already present.
   public mutating func insert(_ hash: Int, _ slot: Int) {
     if (used + 1) * 2 > cells.count { grow() }
     count += 1
@@ -44,12 +44,12 @@ public struct SlotIndex: Sendable {
   }
 
   public mutating func remove(_ hash: Int, _ slot: Int) {
-    var place = start(hash)
-    while let found = next(hash, &place) {
+    var cursor = start(hash)
+    while let found = next(hash, &cursor) {
       guard found == slot else { continue }
-      // No search has to get past a cell that a free one follows.
-      let isLast = cells[place] == Self.free
-      cells[(place - 1) & (cells.count - 1)] = isLast ? Self.free : Self.left
+      // A tombstone is unnecessary if the next cell is free.
+      let isLast = cells[cursor] == Self.free
+      cells[(cursor - 1) & (cells.count - 1)] = isLast ? Self.free : Self.left
       if isLast { used -= 1 }
       count -= 1
       return
@@ -61,13 +61,13 @@ public struct SlotIndex: Sendable {
 
   private mutating func put(_ cell: UInt64) {
     let mask = cells.count - 1
-    var place = Int(cell >> 32) & mask
-    while cells[place] != Self.free { place = (place + 1) & mask }
-    cells[place] = cell
+    var cursor = Int(cell >> 32) & mask
+    while cells[cursor] != Self.free { cursor = (cursor + 1) & mask }
+    cells[cursor] = cell
     used += 1
   }
 
-  /// Room for twice as many as there are.
+  /// Rehashes into a table that is at most a quarter full, and drops the tombstones.
   private mutating func grow() {
     let before = cells
     var size = 8

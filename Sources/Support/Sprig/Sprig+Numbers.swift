@@ -65,6 +65,8 @@ extension Sprig {
     return call[1].integer
   }
 
+  /// Applies a decimal operation. Returns nil if it overflows, and the caller then uses floating
+  /// point.
   private static func exactly(
     _ left: Double, _ right: Double, _ operation: (ScaledDecimal, ScaledDecimal) -> Double?
   ) -> Double? {

@@ -71,7 +71,12 @@ extension Sprig {
     while start < kinds.count {
       var end: Int = start + kinds[start...].prefix { $0 == kinds[start] }.count
       if kinds[start] == .capitalized, end < kinds.count, kinds[end] == .lowercase {
-        end += end - start > 1 ? -1 : kinds[end...].prefix { $0 == .lowercase }.count
+        if end - start > 1 {
+          // The last capital of an acronym starts the next word.
+          end -= 1
+        } else {
+          end += kinds[end...].prefix { $0 == .lowercase }.count
+        }
       }
       words.append((kinds[start], String(scalars: scalars[start..<end])))
       start = end

@@ -3,7 +3,8 @@ import Tree
 
 /// The template functions of Masterminds/sprig v3 that have no side effects.
 ///
-/// `.int` stands for Go's `int` and `int64`, `.decimal` for `float64`, and `.null` for nil or a missing value.
+/// `.int` represents Go's `int` and `int64`, `.decimal` is `float64`, and `.null` is nil or a
+/// missing value.
 package enum Sprig {
   package enum Failure: Error, Hashable, Sendable {
     /// text/template rejects the call. The message is complete: `wrong number of args for upper: want 1 got 2`.

@@ -79,7 +79,7 @@ extension Value {
     return Int64(String(sign) + bare, radix: radix) ?? 0
   }
 
-  /// `reflect.DeepEqual`: floats are equal however they were written.
+  /// The value with floats in canonical form, so that `==` behaves like `reflect.DeepEqual`.
   var normalized: Value {
     switch self {
     case .decimal: .decimal(float.description)

@@ -46,7 +46,7 @@ package struct VersionConstraint: Sendable {
 private struct Comparison: Sendable {
   let symbol: Substring
   let bound: SemanticVersion
-  /// How many numbers come before the first wildcard or omitted number.
+  /// The number of components before the first wildcard or omitted one: 2 for `1.2.x`.
   let precision: Int
 
   init?(_ symbol: Substring, _ text: Substring) {

@@ -21,8 +21,11 @@ private func call(_ rest: inout Substring, _ context: inout Sprig.Context) throw
     } else {
       let literal = token(&rest)
       let isFloat = literal.first != "\"" && literal.contains(".")
-      arguments.append(
-        literal == "nil" ? .null : isFloat ? .decimal(literal) : try Value(json: literal))
+      if literal == "nil" {
+        arguments.append(.null)
+      } else {
+        arguments.append(isFloat ? .decimal(literal) : try Value(json: literal))
+      }
     }
   }
   if name == "list" { return .array(arguments) }

@@ -1,4 +1,4 @@
-/// Base64 with padding (RFC 4648, section 4), as Secrets carry their data.
+/// Base64 with padding (RFC 4648, section 4), as used for the data of Secrets.
 public enum Base64 {
   private static let alphabet = Array(
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
@@ -29,15 +29,23 @@ public enum Base64 {
 
   /// The URL-safe alphabet without padding (RFC 4648, section 5).
   package static func urlEncoded(_ bytes: some Sequence<UInt8>) -> String {
-    String(encoded(bytes).compactMap { $0 == "+" ? "-" : $0 == "/" ? "_" : $0 == "=" ? nil : $0 })
+    let characters: [Character] = encoded(bytes).compactMap { character in
+      switch character {
+      case "+": "-"
+      case "/": "_"
+      case "=": nil
+      default: character
+      }
+    }
+    return String(characters)
   }
 
-  /// nil for text that is no Base64; line breaks are passed over, as Go does.
+  /// Returns nil for invalid Base64. Line breaks are ignored, as in Go.
   public static func decoded(_ text: String) -> [UInt8]? {
     try? decoding(text)
   }
 
-  /// Where a text stops being Base64 (`illegal base64 data at input byte N`).
+  /// Go's error for invalid Base64, with the offset of the first invalid byte.
   public struct DecodingError: Error, Hashable, Sendable, CustomStringConvertible {
     public var offset: Int
     public var description: String { "illegal base64 data at input byte \(offset)" }
@@ -56,7 +64,7 @@ public enum Base64 {
       index += 1
       if byte == 10 || byte == 13 { continue }
       if byte == UInt8(ascii: "=") {
-        // Padding: two characters need two signs, three need one, and nothing follows.
+        // A group of two characters needs two `=`, one of three needs one, and nothing may follow.
         guard group.count >= 2 else { throw DecodingError(offset: index - 1) }
         skipBreaks()
         if group.count == 2 {
@@ -79,8 +87,8 @@ public enum Base64 {
 
   private static func flush(_ group: inout [UInt8], into bytes: inout [UInt8]) {
     let bits = group.reduce(UInt32(0)) { $0 << 6 | UInt32($1) } << UInt32(6 * (4 - group.count))
-    for place in 0..<max(0, group.count - 1) {
-      bytes.append(UInt8(truncatingIfNeeded: bits >> UInt32(16 - 8 * place)))
+    for index in 0..<max(0, group.count - 1) {
+      bytes.append(UInt8(truncatingIfNeeded: bits >> UInt32(16 - 8 * index)))
     }
     group.removeAll(keepingCapacity: true)
   }

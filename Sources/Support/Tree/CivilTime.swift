@@ -1,4 +1,4 @@
-/// A date and a time of day in UTC, of the Gregorian calendar without leap seconds.
+/// A date and time in UTC, in the Gregorian calendar and without leap seconds.
 public struct CivilTime: Hashable, Sendable {
   public var year: Int
   /// 1 to 12.
@@ -62,7 +62,7 @@ public struct CivilTime: Hashable, Sendable {
     "\(Self.twoDigits(hour)):\(Self.twoDigits(minute)):\(Self.twoDigits(second))"
   }
 
-  /// A day, a month, an hour: `7` is `07`.
+  /// Pads a day, month or time field to two digits: 7 becomes `07`.
   public static func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
 
   /// 0 for Sunday.

@@ -1,13 +1,14 @@
 import BigNumbers
 
-/// A decimal number as digits and an exponent, for writing it in Go's ways without binary fractions.
+/// A decimal number stored as digits and an exponent, so that it can be formatted as Go does
+/// without binary floating point.
 ///
-/// Go reads such numbers as 64-bit floating point; for up to fifteen digits both are the same.
+/// Go parses such numbers as float64. The results are identical for up to 15 significant digits.
 public struct DecimalText: Hashable, Sendable {
   private var isNegative = false
-  /// Without leading and trailing zeros.
+  /// The significant digits in ASCII, without leading or trailing zeros.
   private var digits: [UInt8] = []
-  /// Where the point stands, counted from the first digit.
+  /// The position of the decimal point, counted from the first digit.
   private var point = 0
 
   /// Reads `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`; nil for other text, and for what
@@ -68,9 +69,10 @@ public struct DecimalText: Hashable, Sendable {
     return positional
   }
 
-  /// -1, 0 or 1; text that is no number is less than any.
+  /// Returns -1, 0 or 1. Nil is less than any number.
   package static func compare(_ left: DecimalText?, _ right: DecimalText?) -> Int {
-    guard let left, let right else { return left == nil ? right == nil ? 0 : -1 : 1 }
+    guard let left else { return right == nil ? 0 : -1 }
+    guard let right else { return 1 }
     return ScaledMagnitude.compare(left.scaled, right.scaled)
   }
 
@@ -82,10 +84,11 @@ public struct DecimalText: Hashable, Sendable {
   /// The number of significant digits.
   public var precision: Int { digits.count }
 
-  /// So many digits after the point (`%.2f`), halves to the even digit.
+  /// Formats with `places` digits after the point (`%.2f`), rounding ties to even.
   package func fixed(places: Int) -> String {
     let rounded = rounded(toPlaces: places)
-    var text = rounded.digits.isEmpty ? (isNegative ? "-0" : "0") : rounded.positional
+    let zero: String = isNegative ? "-0" : "0"
+    var text = rounded.digits.isEmpty ? zero : rounded.positional
     if places > 0 {
       if !text.utf8.contains(UInt8(ascii: ".")) { text += "." }
       let written = text.utf8.reversed().prefix { $0 != UInt8(ascii: ".") }.count
@@ -94,7 +97,7 @@ public struct DecimalText: Hashable, Sendable {
     return text
   }
 
-  /// One digit before the point and so many after it (`%e`).
+  /// Formats in scientific notation with `places` digits after the point (`%e`).
   package func exponential(places: Int, upper: Bool) -> String {
     var rounded = rounded(toPlaces: places + 1 - point)
     if rounded.digits.isEmpty { rounded.point = 1 }
@@ -129,7 +132,7 @@ public struct DecimalText: Hashable, Sendable {
     return copy
   }
 
-  /// Adds one to the last of so many digits.
+  /// Adds one to the last of the first `places` digits, with carry.
   private mutating func increment(places: Int) {
     var index = places - 1
     while index >= 0 {

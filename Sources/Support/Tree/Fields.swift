@@ -1,4 +1,5 @@
-/// The members of an object, kept in the byte order of their names, which is the order kubectl prints.
+/// The members of an object, sorted by the bytes of their names, which is the order that kubectl
+/// prints.
 public struct Fields: Hashable, Sendable {
   public typealias Element = (key: String, value: Value)
   private var keys: [String] = []
@@ -6,7 +7,7 @@ public struct Fields: Hashable, Sendable {
 
   public init() {}
 
-  /// Members in any order; of two with one name the later one stays, as in JSON.
+  /// Accepts members in any order. Of two with the same name, the later one wins, as in JSON.
   public init(_ members: some Sequence<(String, Value)>) {
     for (key, value) in members { self[key] = value }
   }
@@ -21,7 +22,7 @@ public struct Fields: Hashable, Sendable {
     items.reserveCapacity(count)
   }
 
-  /// Where a name stands, or where it would go. O(log n).
+  /// The index of a name, or the index at which to insert it, in O(log n).
   private func position(of key: String) -> (index: Int, found: Bool) {
     if let last = keys.last, last.precedes(key) { return (keys.count, false) }
     var low = 0
@@ -30,38 +31,38 @@ public struct Fields: Hashable, Sendable {
       let middle = (low + high) / 2
       if keys[middle].precedes(key) { low = middle + 1 } else { high = middle }
     }
-    // Swift's equality also holds between two ways of writing one letter; these differ in length.
+    // Swift's `==` also accepts canonically equivalent strings, so compare the byte lengths too.
     let found = low < keys.count && keys[low] == key && keys[low].utf8.count == key.utf8.count
     return (low, found)
   }
 
   public subscript(key: String) -> Value? {
     get {
-      let place = position(of: key)
-      return place.found ? items[place.index] : nil
+      let lookup = position(of: key)
+      return lookup.found ? items[lookup.index] : nil
     }
     set {
-      let place = position(of: key)
-      switch (place.found, newValue) {
-      case (true, let value?): items[place.index] = value
+      let lookup = position(of: key)
+      switch (lookup.found, newValue) {
+      case (true, let value?): items[lookup.index] = value
       case (true, nil):
-        keys.remove(at: place.index)
-        items.remove(at: place.index)
+        keys.remove(at: lookup.index)
+        items.remove(at: lookup.index)
       case (false, let value?):
-        keys.insert(key, at: place.index)
-        items.insert(value, at: place.index)
+        keys.insert(key, at: lookup.index)
+        items.insert(value, at: lookup.index)
       case (false, nil): break
       }
     }
   }
 
-  /// Gives the member back and takes it out, so that it can be changed without a copy.
+  /// Removes and returns a member, so that the caller can change it without a copy.
   public mutating func take(_ key: String) -> Value? {
-    let place = position(of: key)
-    guard place.found else { return nil }
-    let value = items[place.index]
-    keys.remove(at: place.index)
-    items.remove(at: place.index)
+    let lookup = position(of: key)
+    guard lookup.found else { return nil }
+    let value = items[lookup.index]
+    keys.remove(at: lookup.index)
+    items.remove(at: lookup.index)
     return value
   }
 }
@@ -77,15 +78,16 @@ extension Fields: ExpressibleByDictionaryLiteral {
 }
 
 extension String {
-  /// Byte order of UTF-8, the order of etcd's keys and of Go's `sort.Strings`; Swift's `<` is Unicode order.
+  /// Compares UTF-8 bytes, as etcd and Go's `sort.Strings` do. Swift's `<` uses Unicode order
+  /// instead.
   public func precedes(_ other: String) -> Bool {
-    // Byte by byte in memory: the views' own comparison decodes each on its way.
+    // Compare the buffers directly, which is faster than iterating over the UTF-8 views.
     let isBefore = utf8.withContiguousStorageIfAvailable { left in
       other.utf8.withContiguousStorageIfAvailable { right in
         let shared = min(left.count, right.count)
-        var place = 0
-        while place < shared, left[place] == right[place] { place += 1 }
-        return place < shared ? left[place] < right[place] : left.count < right.count
+        var index = 0
+        while index < shared, left[index] == right[index] { index += 1 }
+        return index < shared ? left[index] < right[index] : left.count < right.count
       }
     }
     return (isBefore ?? nil) ?? utf8.lexicographicallyPrecedes(other.utf8)

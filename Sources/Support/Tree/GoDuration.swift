@@ -3,14 +3,14 @@ public struct GoDurationError: Error, Hashable, Sendable, CustomStringConvertibl
   public var description: String
 }
 
-/// A length of time as Go's `time.Duration` reads and writes it: `1h2m3.5s`, `150ms`.
+/// A duration with the syntax of Go's `time.Duration`, such as `1h2m3.5s` or `150ms`.
 public struct GoDuration: Hashable, Sendable, Comparable {
   public var nanoseconds: Int64
 
   public init(nanoseconds: Int64) { self.nanoseconds = nanoseconds }
   public init(seconds: Int64) { self.nanoseconds = seconds &* 1_000_000_000 }
 
-  /// Whole seconds, cut towards zero.
+  /// Whole seconds, truncated toward zero.
   public var seconds: Int64 { nanoseconds / 1_000_000_000 }
 
   public static func < (left: GoDuration, right: GoDuration) -> Bool {
@@ -70,7 +70,8 @@ extension GoDuration {
     }
   }
 
-  /// As `quote` of Go's package time: bytes that are no printable ASCII in hexadecimal.
+  /// Quotes like `quote` in Go's time package, which escapes control and non-ASCII bytes in
+  /// hexadecimal.
   static func quoted(_ text: String) -> String {
     var quoted: [UInt8] = [UInt8(ascii: "\"")]
     for byte in text.utf8 {
@@ -96,7 +97,7 @@ private struct Part {
   var unit: ArraySlice<UInt8> = []
   var isNumber = false
 
-  /// nil when the number is too large.
+  /// Returns nil if the number is too large.
   init?(_ rest: inout ArraySlice<UInt8>) {
     while let digit = rest.first, isDigit(digit) {
       isNumber = true

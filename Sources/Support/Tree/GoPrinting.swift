@@ -1,4 +1,4 @@
-/// Values as Go's package fmt prints them, when JSON was read into `interface{}`.
+/// Formats values as Go's fmt package does after JSON is decoded into `interface{}`.
 extension Value {
   /// The verb `%v`: `map[a:1 b:[x y]]`.
   public var goPrinted: String {

@@ -1,4 +1,4 @@
-/// Reads what stands in quotes in Go source (`strconv.UnquoteChar`).
+/// Decodes Go string literals (`strconv.UnquoteChar`).
 public enum GoUnquoting {
   /// The text of a literal in `"` or `'`; nil when it is malformed.
   package static func unquoted(_ literal: [Unicode.Scalar]) -> String? {
@@ -19,7 +19,7 @@ public enum GoUnquoting {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// The text of a literal in backquotes or double quotes, as Go source has it.
+  /// Decodes a literal in backquotes or quotes; nil if it is malformed.
   public static func unquoted(_ literal: String) -> String? {
     let scalars = Array(literal.unicodeScalars)
     if scalars.first == "`" {

@@ -1,8 +1,9 @@
-/// Lengths of time as tables show them, after k8s.io/apimachinery's util/duration.
+/// Formats durations for tables, like util/duration in k8s.io/apimachinery.
 ///
-/// Seconds are whole and cut towards zero, as upstream cuts them.
+/// Callers truncate to whole seconds toward zero, as upstream does.
 public enum HumanDuration {
-  /// The AGE column: two units where one would be coarse. Up to a second from the future is now.
+  /// Formats the AGE column, with two units where one would be too coarse. Up to one second in the
+  /// future is shown as `0s`.
   public static func text(seconds: Int) -> String {
     if seconds < -1 { return "<invalid>" }
     if seconds < 0 { return "0s" }

@@ -3,7 +3,8 @@ public struct IntOrStringError: Error, Hashable, Sendable, CustomStringConvertib
   public var description: String
 }
 
-/// A whole number or text, after `intstr.IntOrString`: a port by number or by name, an amount or a share.
+/// An integer or a string, like `intstr.IntOrString`: a port's number or name, or a count or
+/// percentage.
 public enum IntOrString: Hashable, Sendable {
   case int(Int)
   case string(String)
@@ -23,12 +24,12 @@ public enum IntOrString: Hashable, Sendable {
     }
   }
 
-  /// The number of pods that a budget stands for; 0 for text that is no percentage.
+  /// Resolves a budget such as `25%` to a number of pods; 0 for a string that is not a percentage.
   public func count(of total: Int32, roundingUp: Bool = true) -> Int32 {
     Int32(clamping: (try? scaled(to: Int(total), roundingUp: roundingUp)) ?? 0)
   }
 
-  /// The number, or so much percent of a total.
+  /// Returns the integer, or the percentage of `total`.
   public func scaled(to total: Int, roundingUp: Bool) throws(IntOrStringError) -> Int {
     let text: String
     switch self {
@@ -42,19 +43,18 @@ public enum IntOrString: Hashable, Sendable {
     let number = String(text.dropLast())
     guard let percent = Int(number) else {
       let digits = number.utf8.drop { $0 == UInt8(ascii: "-") || $0 == UInt8(ascii: "+") }
-      let isLong =
+      let isOutOfRange =
         !digits.isEmpty && digits.count >= number.utf8.count - 1
         && digits.allSatisfy(isDigit)
       throw IntOrStringError(
         description: "invalid value for IntOrString: invalid value \(goQuoted(text)): "
           + "strconv.Atoi: parsing \(goQuoted(number)): "
-          + (isLong ? "value out of range" : "invalid syntax"))
+          + (isOutOfRange ? "value out of range" : "invalid syntax"))
     }
     let (quotient, remainder) = (Int128(percent) * Int128(total))
       .quotientAndRemainder(dividingBy: 100)
-    let rounded =
-      remainder > 0 && roundingUp
-      ? quotient + 1 : remainder < 0 && !roundingUp ? quotient - 1 : quotient
-    return Int(clamping: rounded)
+    if roundingUp, remainder > 0 { return Int(clamping: quotient + 1) }
+    if !roundingUp, remainder < 0 { return Int(clamping: quotient - 1) }
+    return Int(clamping: quotient)
   }
 }

@@ -9,7 +9,7 @@ public struct JSONPatch: Hashable, Sendable {
 
   private var operations: [Operation] = []
 
-  /// How many operations there are; the API server refuses more than 10000.
+  /// The number of operations. The API server rejects more than 10,000.
   public var count: Int { operations.count }
 
   public init(_ tree: Value) throws(PatchError) {
@@ -171,7 +171,7 @@ public struct JSONPatch: Hashable, Sendable {
     }
   }
 
-  /// Changes the container that a path ends in.
+  /// Calls `body` with the object or array that holds a path's last key, and with that key.
   private func change(
     _ document: inout Value, at path: String, _ message: String,
     _ body: (inout Value, String) throws(PatchError) -> Void
@@ -189,12 +189,12 @@ public struct JSONPatch: Hashable, Sendable {
   }
 }
 
-/// Where a JSON pointer (RFC 6901) ends: the object or array, and the key in it.
+/// A resolved JSON pointer (RFC 6901): the enclosing object or array, and the last key.
 private struct Pointer {
   var container: Value
   var key: String
 
-  /// nil when there is nothing that could hold the last key.
+  /// Returns nil if the last key has no enclosing object or array.
   init?(_ path: String, in document: Value) {
     let keys = Self.keys(of: path)
     guard let last = keys.last else { return nil }

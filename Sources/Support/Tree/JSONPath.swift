@@ -5,8 +5,8 @@ public struct JSONPathError: Error, Hashable, Sendable, CustomStringConvertible 
   init(_ description: String) { self.description = description }
 }
 
-/// A JSONPath template as `kubectl -o jsonpath=` takes it, after client-go's util/jsonpath: text around
-/// actions in braces.
+/// A template for `kubectl -o jsonpath=`, following client-go's util/jsonpath. It consists of
+/// literal text and actions in braces.
 public struct JSONPath: Hashable, Sendable {
   indirect enum Node: Hashable, Sendable {
     case list([Node])
@@ -37,7 +37,8 @@ public struct JSONPath: Hashable, Sendable {
     nodes = try parser.root()
   }
 
-  /// The path that `--sort-by` and custom columns mean: `name`, `.name`, `{name}` or `{.name}`.
+  /// Normalizes a path of `--sort-by` or custom columns: `name`, `.name` and `{name}` become
+  /// `{.name}`.
   public static func relaxed(_ path: String) throws(JSONPathError) -> String {
     if path.isEmpty { return path }
     var inner = path[...]
@@ -61,7 +62,8 @@ public struct JSONPath: Hashable, Sendable {
     return try evaluation.find(from: 0, in: document)
   }
 
-  /// The template's text: results of one part separated by spaces, objects and arrays as JSON.
+  /// Renders the template. The results of one part are separated by spaces, and objects and arrays
+  /// are JSON.
   public func text(
     in document: Value, allowingMissingKeys: Bool = true
   ) throws(JSONPathError) -> String {

@@ -1,17 +1,18 @@
-/// Walks a document along a template's nodes, as client-go's jsonpath does.
+/// Evaluates a JSONPath template on a document, as client-go's jsonpath does.
 ///
-/// Go visits the members of a map in any order; here they come in byte order.
+/// Go visits the members of a map in random order. This visits them in byte order.
 struct JSONPathEvaluation {
   private let nodes: [JSONPath.Node]
   private let allowsMissingKeys: Bool
+  /// As upstream, these count the `range` actions that are starting, active and ending.
   private var beginRange = 0
   private var inRange = 0
   private var endRange = 0
-  /// The action that ended the last range.
+  /// The index of the `end` action of the last range.
   private var lastEnd: Int?
   private var steps = 0
 
-  /// Nested ranges and descents multiply; nobody waits for more than this.
+  /// Limits the work, which nested ranges and recursive descents multiply.
   private static let maximumSteps = 1_000_000
 
   init(_ nodes: [JSONPath.Node], allowsMissingKeys: Bool) {
@@ -19,8 +20,8 @@ struct JSONPathEvaluation {
     self.allowsMissingKeys = allowsMissingKeys
   }
 
-  /// Evaluates the nodes from one on, until a range that surrounds them ends.
-  /// - Parameter document: nil in a range over nothing, which is walked through to find its end.
+  /// Evaluates the nodes from `start` until the enclosing range ends.
+  /// - Parameter document: Nil for an empty range, whose body is evaluated only to find its end.
   mutating func find(from start: Int, in document: Value?) throws(JSONPathError) -> [[Value]] {
     var all: [[Value]] = []
     let current = [document]
@@ -134,7 +135,7 @@ struct JSONPathEvaluation {
     return results
   }
 
-  /// A value's children; for a string its bytes, as upstream has it.
+  /// A value's children. As upstream, those of a string are its bytes.
   private func children(of value: Value) -> [Value?] {
     switch value {
     case .object(let fields): fields.values
@@ -153,7 +154,7 @@ struct JSONPathEvaluation {
       let inner = children(of: value)
       guard !inner.isEmpty else { continue }
       results.append(value)
-      if case .string = value { continue }  // Bytes hold nothing.
+      if case .string = value { continue }  // Bytes have no children.
       results += try descend(inner)
     }
     return results
@@ -183,7 +184,7 @@ struct JSONPathEvaluation {
     return results
   }
 
-  /// nil when there is nothing to compare.
+  /// The only value; nil if there is nothing to compare.
   private func single(_ values: [Value?]) throws(JSONPathError) -> Value? {
     guard values.count <= 1 else {
       throw JSONPathError("can only compare one element at a time")
@@ -192,7 +193,7 @@ struct JSONPathEvaluation {
   }
 }
 
-/// Comparisons between basic values as in Go's text/template of old.
+/// Compares scalars as client-go's copy of Go's text/template does.
 private enum Comparison {
   static func holds(
     _ left: Value, _ operation: String, _ right: Value
@@ -214,10 +215,12 @@ private enum Comparison {
     switch (left, right) {
     case (.null, _), (.array, _), (.object, _), (_, .null), (_, .array), (_, .object):
       throw JSONPathError("invalid type for comparison")
-    case (.int(let a), .int(let b)): return a == b ? 0 : a < b ? -1 : 1
+    case (.int(let a), .int(let b)): return threeWayComparison(a, b)
     case (.decimal(let a), .decimal(let b)):
       return DecimalText.compare(DecimalText(a.utf8), DecimalText(b.utf8))
-    case (.string(let a), .string(let b)): return a == b ? 0 : a.precedes(b) ? -1 : 1
+    case (.string(let a), .string(let b)):
+      if a == b { return 0 }
+      return a.precedes(b) ? -1 : 1
     case (.bool(let a), .bool(let b)):
       guard equalityOnly else { throw JSONPathError("invalid type for comparison") }
       return a == b ? 0 : 1

@@ -1,4 +1,4 @@
-/// Reads JSONPath templates with the parser of client-go.
+/// Parses JSONPath templates as client-go does.
 struct JSONPathParser {
   private let input: [Unicode.Scalar]
   private var position = 0
@@ -8,7 +8,7 @@ struct JSONPathParser {
 
   private init(action: some Sequence<Unicode.Scalar>) { input = ["{"] + Array(action) + ["}"] }
 
-  /// Texts, and a list for every action.
+  /// Returns a `.text` node for each literal part and a `.list` node for each action.
   mutating func root() throws(JSONPathError) -> [JSONPath.Node] {
     var root: [JSONPath.Node] = []
     while position < input.count {
@@ -24,7 +24,7 @@ struct JSONPathParser {
     return root
   }
 
-  /// The nodes of one action, up to and with its closing brace.
+  /// Parses one action into `nodes`, including its closing brace.
   private mutating func action() throws(JSONPathError) {
     while true {
       if starts(with: "}") {
@@ -114,7 +114,7 @@ struct JSONPathParser {
       position = min(position + (input[position] == "\\" ? 2 : 1), input.count)
     }
     let name = string(input[start..<position].filter { $0 != "\\" }[...])
-    // An escaped asterisk is a name, the bare one is not.
+    // A bare asterisk is a wildcard, but an escaped one is a field name.
     nodes.append(input[start..<position].elementsEqual(["*"]) ? .wildcard : .field(name))
   }
 

@@ -1,7 +1,7 @@
 /// The error of Go's `encoding/json` for invalid JSON.
 public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
   public var message: String
-  /// Bytes read up to and including the one that does not fit.
+  /// The number of bytes read, including the invalid one.
   public var offset: Int
   /// True if the text ends inside a value.
   public var isTruncated: Bool = false
@@ -9,25 +9,26 @@ public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String { message }
 }
 
-/// Reads one JSON text (RFC 8259) over its bytes, with the messages of Go's `encoding/json` scanner.
+/// Parses JSON (RFC 8259), with the error messages of Go's `encoding/json` scanner.
 public struct JSONReader {
   private let bytes: [UInt8]
   private let maximumDepth: Int
   private var position = 0
   private var depth = 0
-  /// Dotted paths of the names that stood twice in one object, in the order they were met.
+  /// The dotted paths of duplicate keys, in input order.
   public private(set) var duplicates: [String] = []
   private var path: [String] = []
   private let recordsDuplicates: Bool
 
-  /// - Parameter recordsDuplicates: whether `duplicates` is filled; of two, the later wins anyway.
+  /// - Parameter recordsDuplicates: Whether to fill `duplicates`. The later value wins in either
+  ///   case.
   public init(_ bytes: [UInt8], maximumDepth: Int = 100, recordsDuplicates: Bool = false) {
     self.bytes = bytes
     self.maximumDepth = maximumDepth
     self.recordsDuplicates = recordsDuplicates
   }
 
-  /// Reads a text that is one value and nothing after it.
+  /// Parses input that consists of exactly one value.
   public mutating func document() throws(JSONError) -> Value {
     let value = try value()
     skipSpace()
@@ -149,9 +150,9 @@ public struct JSONReader {
     return .decimal(text)
   }
 
-  private mutating func digits(_ place: String) throws(JSONError) {
+  private mutating func digits(_ context: String) throws(JSONError) {
     guard position < bytes.count else { throw endOfInput }
-    guard isDigit(bytes[position]) else { throw unexpected(place) }
+    guard isDigit(bytes[position]) else { throw unexpected(context) }
     skipDigits()
   }
 
@@ -261,12 +262,12 @@ public struct JSONReader {
     JSONError(message: "unexpected end of JSON input", offset: bytes.count, isTruncated: true)
   }
 
-  private func unexpected(_ place: String) -> JSONError {
+  private func unexpected(_ context: String) -> JSONError {
     JSONError(
-      message: "invalid character \(Self.quoted(bytes[position])) \(place)", offset: position + 1)
+      message: "invalid character \(Self.quoted(bytes[position])) \(context)", offset: position + 1)
   }
 
-  /// One byte as Go quotes it: taken for a code point, in single quotes.
+  /// Quotes a byte as Go does, treating it as a code point.
   private static func quoted(_ byte: UInt8) -> String {
     switch byte {
     case UInt8(ascii: "'"): return "'\\''"

@@ -5,7 +5,7 @@ public struct JSONWriter {
   private let escapesHTML: Bool
 
   /// - Parameters:
-  ///   - indent: spaces a level; 0 for everything on one line.
+  ///   - indent: the spaces per level; 0 for everything on one line.
   ///   - escapesHTML: whether `<`, `>` and `&` become `\u003c`, `\u003e` and `\u0026`, Go's default.
   public init(indent: Int, escapesHTML: Bool) {
     self.indent = indent
@@ -101,8 +101,8 @@ public struct JSONWriter {
 
   private mutating func writeEscape(_ scalar: Unicode.Scalar) {
     bytes.append(contentsOf: "\\u".utf8)
-    for place in [12, 8, 4, 0] as [UInt32] {
-      let digit = UInt8(scalar.value >> place & 15)
+    for shift in [12, 8, 4, 0] as [UInt32] {
+      let digit = UInt8(scalar.value >> shift & 15)
       bytes.append(digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10)
     }
   }

@@ -81,7 +81,8 @@ package struct LineDifference {
   /// The hunks of `diff -u`, without the file names.
   package func unified(context: Int = 3) -> String {
     func range(_ from: Int, _ to: Int) -> String {
-      to - from == 1 ? "\(to)" : "\(to == from ? from : from + 1),\(to - from)"
+      if to - from == 1 { return "\(to)" }
+      return "\(to == from ? from : from + 1),\(to - from)"
     }
     let context: Int = min(max(0, context), old.count)
     var text: String = ""

@@ -16,7 +16,7 @@ public enum MergePatch {
     return .object(fields)
   }
 
-  /// The patch that makes one document into another.
+  /// The patch that transforms one document into another.
   public static func difference(from original: Value, to modified: Value) -> Value {
     guard case .object(let old) = original, case .object(let new) = modified else {
       return modified
@@ -54,7 +54,7 @@ public enum MergePatch {
     return applied(changes, to: deletions)
   }
 
-  /// Only the deletions of a patch, or all but these.
+  /// Keeps only a patch's deletions if `keepingNulls` is true, and otherwise everything else.
   private static func filtered(_ patch: Value, keepingNulls: Bool) -> Value {
     guard case .object(let fields) = patch else { return patch }
     var kept = Fields()

@@ -1,7 +1,7 @@
-/// How the members of a kind of object are merged: what upstream's struct tags `patchStrategy` and
-/// `patchMergeKey` say.
+/// Describes how a type's members are merged, like the upstream struct tags `patchStrategy` and
+/// `patchMergeKey`.
 public protocol MergeShape: Sendable {
-  /// nil for a member that is unknown here.
+  /// Returns nil for an unknown member.
   func field(_ name: String) -> MergeField?
 
   /// The name of the Go type, for messages.
@@ -17,13 +17,13 @@ public struct MergeField: Sendable {
   /// The values of `patchStrategy`, besides `retainKeys`.
   public enum Strategy: Hashable, Sendable { case merge, replace }
 
-  /// Of the member itself; of its elements when it is a list, of its values when it is a map.
+  /// The shape of the member, of its elements if it is a list, or of its values if it is a map.
   public var shape: (any MergeShape)?
   /// nil for the default: objects are merged, lists replaced.
   public var strategy: Strategy?
   /// True when members that the patch does not name are cleared.
   public var retainsKeys: Bool
-  /// The key that tells the elements of a merged list apart; nil for a list of scalars.
+  /// The key that identifies the elements of a merged list; nil for a list of scalars.
   public var mergeKey: String?
 
   public init(
@@ -37,7 +37,7 @@ public struct MergeField: Sendable {
   }
 }
 
-/// The shape of a map from names to values that are all alike, or of anything at all.
+/// The shape of a map whose values all have one shape. Without `values`, it accepts any content.
 public struct MapShape: MergeShape {
   public var values: (any MergeShape)?
 

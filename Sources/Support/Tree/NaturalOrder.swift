@@ -1,17 +1,19 @@
-/// go-yaml's order of mapping keys: numbers within text by their value, letters after everything else.
+/// Compares mapping keys as go-yaml does: runs of digits compare numerically, and letters sort
+/// after other characters.
 public func precedesNaturally(_ left: String, _ right: String) -> Bool {
   let a = Array(left.unicodeScalars)
   let b = Array(right.unicodeScalars)
-  guard let place = zip(a, b).enumerated().first(where: { $1.0 != $1.1 })?.offset else {
+  guard let mismatch = zip(a, b).enumerated().first(where: { $1.0 != $1.1 })?.offset else {
     return a.count < b.count
   }
-  let isLetter = (a[place].isGoLetter, b[place].isGoLetter)
-  if isLetter.0 && isLetter.1 { return a[place] < b[place] }
-  if isLetter.0 || isLetter.1 { return isLetter.1 }
+  let aIsLetter = a[mismatch].isGoLetter
+  let bIsLetter = b[mismatch].isGoLetter
+  if aIsLetter && bIsLetter { return a[mismatch] < b[mismatch] }
+  if aIsLetter || bIsLetter { return bIsLetter }
   var start: Int64 = 0
-  if a[place] == "0" || b[place] == "0" {
-    // Zeros before the difference count only behind another digit.
-    var index = place - 1
+  if a[mismatch] == "0" || b[mismatch] == "0" {
+    // A zero is significant only if a nonzero digit precedes it in the same number.
+    var index = mismatch - 1
     while index >= 0, a[index].isGoDigit {
       if a[index] != "0" {
         start = 1
@@ -20,18 +22,18 @@ public func precedesNaturally(_ left: String, _ right: String) -> Bool {
       index -= 1
     }
   }
-  let (aNumber, aEnd) = number(in: a, from: place, start: start)
-  let (bNumber, bEnd) = number(in: b, from: place, start: start)
+  let (aNumber, aEnd) = number(in: a, from: mismatch, start: start)
+  let (bNumber, bEnd) = number(in: b, from: mismatch, start: start)
   if aNumber != bNumber { return aNumber < bNumber }
   if aEnd != bEnd { return aEnd < bEnd }
-  return a[place] < b[place]
+  return a[mismatch] < b[mismatch]
 }
 
 private func number(
-  in scalars: [Unicode.Scalar], from place: Int, start: Int64
+  in scalars: [Unicode.Scalar], from mismatch: Int, start: Int64
 ) -> (value: Int64, end: Int) {
   var value = start
-  var end = place
+  var end = mismatch
   while end < scalars.count, scalars[end].isGoDigit {
     value = value &* 10 &+ (Int64(scalars[end].value) - 48)
     end += 1

@@ -4,7 +4,7 @@ public enum OrderedJSON: Sendable {
   case array([OrderedJSON])
   case object([(key: String, value: OrderedJSON)])
 
-  /// Takes one value from JSON that `JSONReader` has accepted.
+  /// Consumes one value from JSON that `JSONReader` has already validated.
   public init(valid rest: inout ArraySlice<UInt8>) {
     Self.skipSeparators(&rest)
     switch rest.first {
@@ -43,7 +43,7 @@ public enum OrderedJSON: Sendable {
     rest = rest.drop { $0 <= 32 || $0 == UInt8(ascii: ",") || $0 == UInt8(ascii: ":") }
   }
 
-  /// False at the closing bracket, which it takes.
+  /// Returns false at the closing bracket, and consumes it.
   private static func hasMember(_ rest: inout ArraySlice<UInt8>) -> Bool {
     skipSeparators(&rest)
     guard let byte = rest.first, "]}".utf8.contains(byte) else { return !rest.isEmpty }

@@ -1,4 +1,4 @@
-/// Why a patch cannot be made or applied, in the words of the library that the API server uses.
+/// An error in creating or applying a patch, worded as by the API server's libraries.
 public struct PatchError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String
 

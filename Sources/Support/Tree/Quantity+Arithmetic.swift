@@ -1,7 +1,8 @@
 import BigNumbers
 
 extension Quantity {
-  /// The number rounded up to a whole one (`Value()`); what overflows 64 bits is as wrong as upstream.
+  /// The value rounded up to an integer (`Value()`). On overflow, it gives the same wrong result as
+  /// upstream.
   public var value: Int64 { scaledValue(0) }
 
   /// Thousandths, rounded up (`MilliValue()`).
@@ -37,8 +38,8 @@ extension Quantity {
     return number.round(toScale: 3) ? nil : Quantity(amount: .large(number), format: format)
   }
 
-  /// Upstream multiplies at once for the usual powers and step by step for others, which matters
-  /// for what is left when it overflows.
+  /// Multiplies by a power of ten. Upstream uses one multiplication for common powers and a loop
+  /// for others, which determines the value after an overflow.
   static func multiplied(
     _ value: Int64, byPowerOfTen power: Int
   ) -> (value: Int64, fits: Bool) {
@@ -135,14 +136,14 @@ extension Quantity {
     guard case .small(let a, let aScale) = left.amount,
       case .small(let b, let bScale) = right.amount
     else { return ScaledMagnitude.compare(left.scaledMagnitude, right.scaledMagnitude) }
-    if aScale == bScale || a == 0 || b == 0 { return a == b ? 0 : a < b ? -1 : 1 }
+    if aScale == bScale || a == 0 || b == 0 { return threeWayComparison(a, b) }
     let difference = aScale - bScale
-    // Nineteen more digits outweigh any 64-bit number.
+    // A difference of 19 in scale outweighs any 64-bit value.
     if difference > 18 { return Int(a.signum()) }
     if difference < -18 { return -Int(b.signum()) }
     let power = Int128(powerOfTen(abs(difference)))
-    let wide = difference > 0 ? (Int128(a) * power, Int128(b)) : (Int128(a), Int128(b) * power)
-    return wide.0 == wide.1 ? 0 : wide.0 < wide.1 ? -1 : 1
+    if difference > 0 { return threeWayComparison(Int128(a) * power, Int128(b)) }
+    return threeWayComparison(Int128(a), Int128(b) * power)
   }
 }
 

@@ -16,7 +16,7 @@ extension Quantity {
     }
   }
 
-  /// Reads a member of a manifest, where a number may stand for a quantity.
+  /// Decodes a manifest's field, which may be a string or a number.
   public init(decoding value: Value) throws(QuantityError) {
     switch value {
     case .null: self = .zero
@@ -126,7 +126,7 @@ private struct QuantityParts {
 
 private struct QuantitySuffix {
   var format: QuantityFormat
-  /// Of ten, or of two in `binarySI`.
+  /// The power of ten, or the power of two for `binarySI`.
   var exponent: Int
 
   init?(_ text: [UInt8]) {
@@ -183,7 +183,7 @@ private struct QuantitySuffix {
       guard text.count > 1, text[0] | 0x20 == UInt8(ascii: "e"),
         let number = Int64(String(decoding: text[1...], as: UTF8.self))
       else { return nil }
-      // Upstream cuts the exponent to 32 bits.
+      // Upstream truncates the exponent to 32 bits.
       format = .decimalExponent
       exponent = Int(Int32(truncatingIfNeeded: number))
     }

@@ -1,8 +1,9 @@
 extension Quantity {
-  /// `Quantity.String()`: the text it was parsed from where upstream keeps that, else the canonical form.
+  /// `Quantity.String()`: the original text if upstream would keep it, and otherwise the canonical
+  /// form.
   public var text: String { written ?? canonicalText }
 
-  /// The largest suffix that leaves a whole number.
+  /// The canonical form, which uses the largest suffix that leaves an integer.
   public var canonicalText: String {
     if isZero { return "0" }
     if format == .binarySI, !isBelowOneKibi, let bytes = wholeNumber {
@@ -36,7 +37,7 @@ extension Quantity {
     return digits + Self.decimalSuffix(exponent)
   }
 
-  /// Nothing beyond the known suffixes, as upstream in this version: the exponent is lost.
+  /// Empty beyond the known suffixes, so the exponent is lost, as it is in this upstream version.
   private static func decimalSuffix(_ exponent: Int) -> String {
     switch exponent {
     case -9: "n"

@@ -1,6 +1,6 @@
 import BigNumbers
 
-/// How a quantity is written: as it was when it was parsed, whatever is computed with it.
+/// The notation of a quantity, which is set by parsing and preserved by arithmetic.
 public enum QuantityFormat: String, Hashable, Sendable {
   /// `12e6`
   case decimalExponent = "DecimalExponent"
@@ -24,12 +24,13 @@ public enum QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
   }
 }
 
-/// An amount of a resource, after `resource.Quantity` of k8s.io/apimachinery: a decimal number of any
-/// size, and the format that it is written in.
+/// A resource quantity, like `resource.Quantity` in k8s.io/apimachinery: an arbitrary-precision
+/// decimal number and its notation.
 ///
-/// Two quantities are equal when they are the same amount, however they are written.
+/// Equality compares only the amounts, not the notations.
 public struct Quantity: Sendable {
-  /// Upstream computes in 64 bits as long as it can; where that overflows is visible.
+  /// Upstream uses 64-bit arithmetic when it can. The distinction is kept because it affects
+  /// results on overflow.
   enum Amount: Hashable, Sendable {
     /// `value` × 10^`scale`
     case small(Int64, scale: Int)
@@ -38,7 +39,7 @@ public struct Quantity: Sendable {
 
   var amount: Amount
   package internal(set) var format: QuantityFormat
-  /// The text it was parsed from, kept when upstream takes it for canonical.
+  /// The original text, kept if upstream considers it canonical.
   var written: String?
 
   public static let zero = Quantity(0, .decimalSI)
@@ -78,10 +79,11 @@ public struct Quantity: Sendable {
 struct ScaledMagnitude: Hashable, Sendable {
   var isNegative: Bool
   var magnitude: Natural
-  /// Digits after the decimal point; negative for zeros before it.
+  /// The number of digits after the decimal point. A negative scale appends zeros.
   var scale: Int
 
-  /// Powers of ten beyond this are left in the scale: upstream would fill the memory with them.
+  /// The largest power of ten that is multiplied out. Larger ones stay in `scale`, whereas upstream
+  /// would exhaust memory.
   static let longestPower = 100
 
   init(isNegative: Bool, magnitude: Natural, scale: Int) {
@@ -94,8 +96,8 @@ struct ScaledMagnitude: Hashable, Sendable {
     self.init(isNegative: value < 0, magnitude: Natural(value.magnitude), scale: scale)
   }
 
-  /// Rounds away from zero to so many digits after the decimal point, as `inf.RoundUp`.
-  /// - Returns: whether nothing was lost.
+  /// Rounds away from zero to `target` decimal places, like `inf.RoundUp`.
+  /// - Returns: True if the result is exact.
   mutating func round(toScale target: Int) -> Bool {
     var isExact = true
     if scale > target {
@@ -131,7 +133,7 @@ struct ScaledMagnitude: Hashable, Sendable {
     return ScaledMagnitude(isNegative: left.isNegative, magnitude: sum, scale: left.scale)
   }
 
-  /// Gives both the finer scale; false when they are too far apart for that.
+  /// Converts both to the finer scale. Returns false if the scales are too far apart.
   private static func align(_ left: inout ScaledMagnitude, _ right: inout ScaledMagnitude) -> Bool {
     let scale = max(left.scale, right.scale)
     guard scale - min(left.scale, right.scale) <= longestPower else { return false }
@@ -142,14 +144,17 @@ struct ScaledMagnitude: Hashable, Sendable {
 
   /// -1, 0 or 1.
   static func compare(_ left: ScaledMagnitude, _ right: ScaledMagnitude) -> Int {
-    let signs = (left.sign, right.sign)
-    if signs.0 != signs.1 || signs.0 == 0 { return (signs.0 - signs.1).signum() }
+    let sign: Int = left.sign
+    if sign != right.sign || sign == 0 { return (sign - right.sign).signum() }
     var left = left
     var right = right
-    guard align(&left, &right) else { return left.scale < right.scale ? signs.0 : -signs.0 }
+    guard align(&left, &right) else { return left.scale < right.scale ? sign : -sign }
     if left.magnitude == right.magnitude { return 0 }
-    return left.magnitude < right.magnitude ? -signs.0 : signs.0
+    return left.magnitude < right.magnitude ? -sign : sign
   }
 
-  var sign: Int { magnitude.isZero ? 0 : isNegative ? -1 : 1 }
+  var sign: Int {
+    if magnitude.isZero { return 0 }
+    return isNegative ? -1 : 1
+  }
 }

@@ -1,6 +1,7 @@
 /// Applies strategic merge patches (`mergeMap`, `mergeSlice`), to objects and to other patches.
 struct StrategicApplication {
-  /// True when `$deleteFromPrimitiveList` and `$setElementOrder` are obeyed; else they are handed on.
+  /// True to apply `$deleteFromPrimitiveList` and `$setElementOrder`; false to copy them to the
+  /// result, as when merging two patches.
   var mergesParallelLists: Bool
   /// True when a null for a missing member is dropped.
   var ignoresUnmatchedNulls: Bool
@@ -9,7 +10,7 @@ struct StrategicApplication {
     _ original: Fields, _ patch: Fields, _ shape: any MergeShape
   ) throws(PatchError) -> Fields {
     if let directive = patch[StrategicMerge.directive] {
-      return try whole(patch, directive)
+      return try applyMapDirective(patch, directive)
     }
     var original = original
     var patch = patch
@@ -49,14 +50,13 @@ struct StrategicApplication {
       original[name] = .array(try list(old, new, field, isDeletionList: isDeletionList))
     case (let old?, _) where old.goType == value.goType: original[name] = value
     default:
-      // There is nothing of this kind yet: the patch's value is taken, without what it says
-      // about merging.
+      // The original has no value of this type, so use the patch's value without its directives.
       guard !isDeletionList else { return }
       original[name] = withoutDirectives(ignoresUnmatchedNulls ? value.withoutNulls : value)
     }
   }
 
-  private func whole(_ patch: Fields, _ directive: Value) throws(PatchError) -> Fields {
+  private func applyMapDirective(_ patch: Fields, _ directive: Value) throws(PatchError) -> Fields {
     switch directive {
     case "replace":
       var rest = patch
@@ -85,7 +85,7 @@ struct StrategicApplication {
     }
   }
 
-  /// Clears what `$retainKeys` does not name.
+  /// Removes the members that `$retainKeys` does not list.
   private func applyRetainKeys(
     _ original: inout Fields, _ patch: inout Fields
   ) throws(PatchError) {
@@ -110,7 +110,7 @@ struct StrategicApplication {
     for name in original.names where !names.contains(.string(name)) { original[name] = nil }
   }
 
-  /// Merges the lists that `$setElementOrder` orders, and takes them out of the patch.
+  /// Merges the lists that have a `$setElementOrder` directive, and removes them from the patch.
   private func applyOrders(
     _ original: inout Fields, _ patch: inout Fields, _ shape: any MergeShape
   ) throws(PatchError) {
@@ -154,19 +154,21 @@ struct StrategicApplication {
     if patch.isEmpty || order.isEmpty { return }
     let kept = mergeKey == nil ? patch : patch.filter { !StrategicLists.isDeletion($0) }
     var index = 0
-    var place = 0
-    while index < kept.count, place < order.count {
+    var orderIndex = 0
+    while index < kept.count, orderIndex < order.count {
       if kept[index][StrategicMerge.directive] != nil {
         index += 1
         continue
       }
       if let mergeKey {
         let item = try StrategicLists.requireMergeKey(kept[index], mergeKey).value
-        if try StrategicLists.requireMergeKey(order[place], mergeKey).value == item { index += 1 }
-      } else if kept[index] == order[place] {
+        if try StrategicLists.requireMergeKey(order[orderIndex], mergeKey).value == item {
+          index += 1
+        }
+      } else if kept[index] == order[orderIndex] {
         index += 1
       }
-      place += 1
+      orderIndex += 1
     }
     if index < kept.count {
       throw PatchError(
@@ -191,7 +193,7 @@ struct StrategicApplication {
       }
       mergeKey = key
       try applyDirectives(&original, &patch, key)
-      merged = try maps(original, patch, key, field.shape ?? MapShape())
+      merged = try mergeByKey(original, patch, key, field.shape ?? MapShape())
     } else {
       if mergesParallelLists, isDeletionList { return original.filter { !patch.contains($0) } }
       merged = StrategicLists.withoutDoubles(original + patch)
@@ -203,7 +205,7 @@ struct StrategicApplication {
       mergeKey)
   }
 
-  /// Obeys `$patch` in elements, and takes these out of the patch.
+  /// Applies the `$patch` directives in list elements, and removes those elements from the patch.
   private func applyDirectives(
     _ original: inout [Value], _ patch: inout [Value], _ mergeKey: String
   ) throws(PatchError) {
@@ -232,7 +234,7 @@ struct StrategicApplication {
     }
   }
 
-  private func maps(
+  private func mergeByKey(
     _ original: [Value], _ patch: [Value], _ mergeKey: String, _ shape: any MergeShape
   ) throws(PatchError) -> [Value] {
     var merged = original

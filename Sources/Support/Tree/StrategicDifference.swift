@@ -1,4 +1,4 @@
-/// Makes strategic merge patches (`diffMaps`, `diffLists`).
+/// Creates strategic merge patches (`diffMaps`, `diffLists`).
 struct StrategicDifference {
   var ignoresChanges = false
   var ignoresDeletions = false

@@ -1,4 +1,4 @@
-/// Lists of a strategic merge: how elements are found, ordered and told apart.
+/// List helpers for strategic merge patches: element identity, lookup and ordering.
 enum StrategicLists {
   /// True when the lists hold maps, false for scalars; throws if the element types differ or lists are nested.
   static func holdMaps(_ lists: [Value]...) throws(PatchError) -> Bool {
@@ -46,12 +46,12 @@ enum StrategicLists {
     item[StrategicMerge.directive] == "delete"
   }
 
-  /// Scalars in the order of their text; equal ones change places, as in upstream's sort.
+  /// Sorts scalars by their printed form. Equal ones are reversed, as in upstream's sort.
   static func sortedScalars(_ items: [Value]) -> [Value] {
     sorted(items.map { ($0, $0.goPrinted) })
   }
 
-  /// Maps in the order of their merge key's text.
+  /// Sorts maps by the printed form of their merge key.
   static func sortedMaps(_ items: [Value], _ mergeKey: String) -> [Value] {
     sorted(items.map { ($0, identity($0, mergeKey).goPrinted) })
   }
@@ -63,7 +63,7 @@ enum StrategicLists {
     }.map(\.element.value)
   }
 
-  /// As upstream: the last element takes the place of a double.
+  /// Removes duplicates. As upstream, the last element is moved into a removed element's position.
   static func withoutDoubles(_ items: [Value]) -> [Value] {
     var items = items
     var first = 0
@@ -93,13 +93,16 @@ enum StrategicLists {
       kept = list.filter { !isDeletion($0) }
       deletions = list.filter(isDeletion)
     }
-    let places = kept.map { position(of: identity($0, mergeKey), in: order, mergeKey) }
-    var items = Array(zip(kept, places))
-    // An insertion sort like upstream's: what the order does not know moves to the front.
+    let positions = kept.map { position(of: identity($0, mergeKey), in: order, mergeKey) }
+    var items = Array(zip(kept, positions))
+    // An insertion sort like upstream's, in which an element that is not in `order` moves to the
+    // front.
     for start in items.indices.dropFirst() {
       var index = start
       while index > 0 {
-        if let place = items[index].1, let before = items[index - 1].1, place >= before { break }
+        if let current = items[index].1, let before = items[index - 1].1, current >= before {
+          break
+        }
         items.swapAt(index, index - 1)
         index -= 1
       }
@@ -107,22 +110,24 @@ enum StrategicLists {
     return items.map(\.0) + deletions
   }
 
-  /// Puts what the patch has and what only the server has into one order: the patch's is kept, and
-  /// so is the server's where it can be.
+  /// Interleaves the patch's elements with those that only the server has. The patch's order is
+  /// preserved, and so is the server's where possible.
   static func interleaved(
     patch: [Value], serverOnly: [Value], patchOrder: [Value], serverOrder: [Value],
     _ mergeKey: String?
   ) throws(PatchError) -> [Value] {
     let right = try ordered(patch, by: patchOrder, mergeKey)
     let left = try ordered(serverOnly, by: serverOrder, mergeKey)
-    func place(_ item: Value) -> Int? {
+    func serverPosition(_ item: Value) -> Int? {
       position(of: identity(item, mergeKey), in: serverOrder, mergeKey)
     }
     var merged: [Value] = []
     var leftIndex = 0
     var rightIndex = 0
     while leftIndex < left.count, rightIndex < right.count {
-      if let first = place(left[leftIndex]), let second = place(right[rightIndex]), first < second {
+      if let first = serverPosition(left[leftIndex]),
+        let second = serverPosition(right[rightIndex]), first < second
+      {
         merged.append(left[leftIndex])
         leftIndex += 1
       } else {
@@ -133,7 +138,7 @@ enum StrategicLists {
     return merged + left[leftIndex...] + right[rightIndex...]
   }
 
-  /// Splits a list into what another one names and what it does not.
+  /// Splits a list into the elements that are also in `other` and those that are not.
   static func partitioned(
     _ list: [Value], by other: [Value], _ mergeKey: String?
   ) throws(PatchError) -> (named: [Value], unnamed: [Value]) {

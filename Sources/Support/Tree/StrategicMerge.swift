@@ -16,7 +16,7 @@ public enum StrategicMerge {
     return .object(try options.merged(fields, changes, shape))
   }
 
-  /// The patch that makes one document into another (`CreateTwoWayMergePatch`).
+  /// The patch that transforms one document into another (`CreateTwoWayMergePatch`).
   public static func difference(
     from original: Value, to modified: Value, shape: any MergeShape
   ) throws(PatchError) -> Value {

@@ -1,7 +1,9 @@
-/// Text as people save it. Every reader decodes files with these functions and those in `String+LineEndings.swift`.
+/// File encodings. All code that reads files decodes them with these functions and those in
+/// `String+LineEndings.swift`.
 ///
-/// The model keeps a file as a `String`. A byte that is not valid UTF-8 is kept as the private-use scalar U+10FF00 plus
-/// its value, so a file reaches each simulated tool unchanged, and the tool treats it as the real one does.
+/// The simulation stores a file as a `String`. A byte that is not valid UTF-8 is stored as the
+/// private-use scalar U+10FF00 plus its value, so a file reaches each simulated tool unchanged, and
+/// the tool can decode it as the real one does.
 extension String {
   private static let escapeBase: UInt32 = 0x10FF00
 

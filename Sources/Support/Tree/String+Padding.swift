@@ -8,7 +8,7 @@ extension String {
     String(repeating: filler, count: max(0, width - unicodeScalars.count)) + self
   }
 
-  /// Without blanks at both ends.
+  /// The text without leading and trailing spaces and tabs.
   package var withoutBlanks: String {
     var scalars = unicodeScalars[...]
     while let first = scalars.first, first == " " || first == "\t" { scalars.removeFirst() }

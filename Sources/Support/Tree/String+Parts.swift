@@ -2,7 +2,7 @@ extension String {
   /// The text without white space at its ends.
   public var trimmed: String { self[...].trimmed }
 
-  /// The text with one blank where there were several.
+  /// The trimmed text, with each run of white space replaced by one space.
   public var squeezed: String { split(whereSeparator: \.isWhitespace).joined(separator: " ") }
 }
 
@@ -14,7 +14,8 @@ extension Substring {
     return String(text)
   }
 
-  /// The non-empty parts between an ASCII character. It goes by bytes, for long tables that are read at the start.
+  /// Splits at an ASCII character and omits empty parts. It scans bytes for speed, because large
+  /// tables are parsed at startup.
   public func parts(between separator: Unicode.Scalar) -> [Substring] {
     var parts: [Substring] = []
     var rest: Substring.UTF8View = utf8

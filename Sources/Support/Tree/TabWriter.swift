@@ -1,4 +1,5 @@
-/// Go's `text/tabwriter` without flags: a column is a run of lines that have a cell there, ended by a tab.
+/// Go's `text/tabwriter` without flags. A column consists of the tab-terminated cells at the same
+/// position in consecutive lines.
 public struct TabWriter {
   private let minimum: Int
   private let padding: Int
@@ -6,17 +7,17 @@ public struct TabWriter {
   private var widths: [Int] = []
   private var output = ""
 
-  /// Lays a text out; cells end at tabs, and a form feed ends all columns.
+  /// Aligns the columns of `text`. A tab ends a cell, and a form feed ends all columns.
   public static func text(_ text: String, minimum: Int = 0, padding: Int = 2) -> String {
     var output = ""
     for part in text.split(separator: "\u{0C}", omittingEmptySubsequences: false) {
       var writer = TabWriter(minimum: minimum, padding: padding)
       var lines = part.split(separator: "\n", omittingEmptySubsequences: false)
-      let isBroken = lines.last?.isEmpty == false
-      if !isBroken { lines.removeLast() }
+      let lacksFinalNewline = lines.last?.isEmpty == false
+      if !lacksFinalNewline { lines.removeLast() }
       writer.lines = lines.map { $0.split(separator: "\t", omittingEmptySubsequences: false) }
       writer.format(0, writer.lines.count)
-      if isBroken { writer.output.removeLast() }
+      if lacksFinalNewline { writer.output.removeLast() }
       output += writer.output
     }
     return output
@@ -53,10 +54,10 @@ public struct TabWriter {
 
   private mutating func write(_ start: Int, _ end: Int) {
     for line in lines[start..<max(start, end)] {
-      for (place, cell) in line.enumerated() {
+      for (index, cell) in line.enumerated() {
         output += cell
-        if place < line.count - 1, place < widths.count {
-          output += String(repeating: " ", count: widths[place] - cell.unicodeScalars.count)
+        if index < line.count - 1, index < widths.count {
+          output += String(repeating: " ", count: widths[index] - cell.unicodeScalars.count)
         }
       }
       output += "\n"

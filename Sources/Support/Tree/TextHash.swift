@@ -1,6 +1,8 @@
-/// A hash of texts, eight bytes at a time: for keys of large tables, where the standard one costs more than the look-up.
+/// A fast string hash that processes eight bytes at a time, for large tables in which the standard
+/// hash would cost more than the lookup.
 ///
-/// The same in every process. Nothing here is chosen by an adversary who could profit from texts that collide.
+/// It is the same in every process. It is not collision-resistant, because no adversary benefits
+/// from collisions here.
 public struct TextHash: Hashable, Sendable {
   @usableFromInline var state: UInt64 = 0xCBF2_9CE4_8422_2325
 
@@ -19,7 +21,7 @@ public struct TextHash: Hashable, Sendable {
   }
 }
 
-/// A text as the key of a large table.
+/// A string key that hashes with `TextHash`.
 public struct TextKey: Hashable, Sendable, ExpressibleByStringLiteral {
   public let text: String
 
@@ -37,19 +39,19 @@ extension String {
   /// Stricter than `==`, which accepts any encoding of the same characters.
   public func hasSameBytes(as other: String) -> Bool { utf8.elementsEqual(other.utf8) }
 
-  /// Gives the text's bytes eight at a time, the last eight of them once more, and then how many there are: what is given
-  /// for two texts that differ differs too.
+  /// Calls `take` with the UTF-8 bytes as 64-bit words, and finally with the byte count. The last
+  /// word may overlap the previous one. Different strings produce different sequences.
   @inlinable public func forEachWord(_ take: (UInt64) -> Void) {
-    func give(_ bytes: UnsafeBufferPointer<UInt8>) {
+    func emitWords(_ bytes: UnsafeBufferPointer<UInt8>) {
       let raw = UnsafeRawBufferPointer(bytes)
       let count = raw.count
       if count >= 8 {
-        var place = 0
-        while place + 8 <= count {
-          take(raw.loadUnaligned(fromByteOffset: place, as: UInt64.self))
-          place += 8
+        var offset = 0
+        while offset + 8 <= count {
+          take(raw.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
+          offset += 8
         }
-        if place < count { take(raw.loadUnaligned(fromByteOffset: count - 8, as: UInt64.self)) }
+        if offset < count { take(raw.loadUnaligned(fromByteOffset: count - 8, as: UInt64.self)) }
       } else if count >= 4 {
         let head = raw.loadUnaligned(fromByteOffset: 0, as: UInt32.self)
         let tail = raw.loadUnaligned(fromByteOffset: count - 4, as: UInt32.self)
@@ -59,10 +61,10 @@ extension String {
       }
       take(UInt64(truncatingIfNeeded: count))
     }
-    let isDone: Void? = utf8.withContiguousStorageIfAvailable(give)
+    let isDone: Void? = utf8.withContiguousStorageIfAvailable(emitWords)
     if isDone == nil {
       var copy = self
-      copy.withUTF8(give)
+      copy.withUTF8(emitWords)
     }
   }
 }

@@ -7,7 +7,7 @@ extension Timestamp {
     "October", "November", "December",
   ]
 
-  /// As `strftime` writes it: `%Y-%m-%d`; GNU's `%-d` and `%3N` too.
+  /// Formats like `strftime`, including GNU's `%-d` and `%3N`.
   public func formatted(_ format: String) -> String {
     let seconds = seconds
     let time = civil
@@ -17,7 +17,7 @@ extension Timestamp {
       let digits = String(number)
       return String(repeating: filler, count: max(0, width - digits.utf8.count)) + digits
     }
-    func two(_ number: Int, _ filler: Character = "0") -> String {
+    func twoDigits(_ number: Int, _ filler: Character = "0") -> String {
       padded(Int64(number), 2, filler)
     }
     while let scalar = rest.popFirst() {
@@ -37,14 +37,14 @@ extension Timestamp {
       }
       switch letter {
       case "Y": result += String(time.year)
-      case "y": result += two(time.year % 100)
-      case "m": result += two(time.month)
-      case "d": result += two(time.day)
-      case "e": result += two(time.day, " ")
-      case "H": result += two(time.hour)
-      case "I": result += two((time.hour + 11) % 12 + 1)
-      case "M": result += two(time.minute)
-      case "S": result += two(time.second)
+      case "y": result += twoDigits(time.year % 100)
+      case "m": result += twoDigits(time.month)
+      case "d": result += twoDigits(time.day)
+      case "e": result += twoDigits(time.day, " ")
+      case "H": result += twoDigits(time.hour)
+      case "I": result += twoDigits((time.hour + 11) % 12 + 1)
+      case "M": result += twoDigits(time.minute)
+      case "S": result += twoDigits(time.second)
       case "p": result += time.hour < 12 ? "AM" : "PM"
       case "A": result += Self.days[time.weekday]
       case "a": result += time.weekdayName

@@ -3,7 +3,7 @@ public struct TimestampError: Error, Hashable, Sendable, CustomStringConvertible
   public var description: String
 }
 
-/// A point in time as Kubernetes' objects carry it, in microseconds since 1970, in UTC.
+/// A timestamp of a Kubernetes object, in microseconds since 1970 UTC.
 public struct Timestamp: Hashable, Sendable, Comparable {
   public var microseconds: Int64
 
@@ -39,14 +39,14 @@ extension Timestamp: CustomStringConvertible {
       + "\(civil.year.zeroPadded(to: 4)) \(civil.clock) +0000"
   }
 
-  /// As klog begins a line with it: `1123 14:36:42.000000`.
+  /// The timestamp of a klog line: `1123 14:36:42.000000`.
   public var klogText: String {
     let civil = civil
     return civil.month.zeroPadded(to: 2) + civil.day.zeroPadded(to: 2) + " " + civil.clock
       + fraction
   }
 
-  /// Six digits after a point.
+  /// A decimal point followed by six digits of microseconds.
   private var fraction: String { "." + (microseconds - seconds * 1_000_000).zeroPadded(to: 6) }
 
   private func dateAndTime(_ civil: CivilTime) -> String {
@@ -103,6 +103,8 @@ private struct TimestampReader {
     return take(4)
   }
 
+  /// Reads a two-digit field. `element` is the field in Go's reference layout, such as `01` for the
+  /// month.
   private mutating func number(_ element: String) throws(TimestampError) -> Int {
     guard let first = rest.first, isDigit(first) else { throw mismatch(element) }
     if let second = rest.dropFirst().first, isDigit(second) { return take(2) }

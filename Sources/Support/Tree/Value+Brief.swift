@@ -1,5 +1,5 @@
 extension Value {
-  /// A scalar bare, anything else as JSON.
+  /// A scalar without quotes, or an array or object as JSON.
   public var brief: String {
     switch self {
     case .string(let text): text

@@ -16,7 +16,7 @@ extension Value {
     JSONWriter.text(self, indent: 0, escapesHTML: escapingHTML)
   }
 
-  /// JSON over several lines, as `kubectl -o json` prints it; without a last line break.
+  /// Indented JSON, as `kubectl -o json` prints it, without a trailing newline.
   public func indentedJSON(by spaces: Int = 4, escapingHTML: Bool = true) -> String {
     JSONWriter.text(self, indent: spaces, escapesHTML: escapingHTML)
   }

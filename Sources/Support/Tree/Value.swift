@@ -1,7 +1,6 @@
-/// A JSON-shaped tree: what travels between a client and the API server, and what a manifest holds.
+/// A JSON value, used for manifests and for the bodies of API requests and responses.
 ///
-/// A number that is not a 64-bit integer is kept as it was written: nothing in the model computes
-/// with binary fractions.
+/// A number that is not a 64-bit integer is kept as text, which avoids binary floating point.
 public enum Value: Hashable, Sendable {
   case null
   case bool(Bool)
@@ -46,12 +45,12 @@ extension Value {
 
   /// The value at a path of member names; nil where a step is missing.
   public subscript(path: [String]) -> Value? {
-    var here: Value? = self
-    for key in path { here = here?[key] }
-    return here
+    var current: Value? = self
+    for key in path { current = current?[key] }
+    return current
   }
 
-  /// Reads or writes below nested objects, making those that are missing.
+  /// Sets or removes the value at a path, creating any missing intermediate objects.
   public mutating func set(_ path: ArraySlice<String>, to value: Value?) {
     guard let key = path.first else { return }
     if path.count == 1 { return self[key] = value }
@@ -62,7 +61,7 @@ extension Value {
 
   public mutating func set(_ path: String..., to value: Value?) { set(path[...], to: value) }
 
-  /// The word that Go's `encoding/json` uses for what this is, as in its error messages.
+  /// The name of this value's type in the error messages of Go's `encoding/json`.
   public var typeName: String {
     switch self {
     case .null: "null"

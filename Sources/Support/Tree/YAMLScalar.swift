@@ -1,12 +1,12 @@
-/// The meaning of an untagged plain YAML scalar to sigs.k8s.io/yaml (go-yaml v2): YAML 1.1 without
-/// sexagesimal numbers; a time stays the string it was.
+/// The type and value of an untagged plain YAML scalar, as resolved by sigs.k8s.io/yaml (go-yaml
+/// v2). This is YAML 1.1 without sexagesimal numbers, and a timestamp remains a string.
 public enum YAMLScalar: Hashable, Sendable {
   case null
   case bool(Bool)
   case int(Int64)
   /// A number with a fraction, an exponent or more than 63 bits, as JSON writes it.
   case decimal(String)
-  /// Infinity or no number; its name in Go.
+  /// Infinity or NaN, with its Go spelling.
   case special(String)
   case timestamp
   case merge
@@ -58,7 +58,8 @@ public enum YAMLScalar: Hashable, Sendable {
     DecimalText(bytes).map { .decimal($0.json) } ?? .string
   }
 
-  /// As `strconv.ParseInt` and `ParseUint` with base 0: a prefix gives the base, a zero means octal.
+  /// Parses like `strconv.ParseInt` and `ParseUint` with base 0: a prefix selects the base, and a
+  /// leading zero means octal.
   private static func integer(_ bytes: [UInt8]) -> YAMLScalar? {
     var digits = bytes[...]
     let sign = digits.first
@@ -93,11 +94,11 @@ public enum YAMLScalar: Hashable, Sendable {
       return magnitude <= 1 << 63 ? .int(0 &- Int64(bitPattern: magnitude)) : nil
     }
     if let small = Int64(exactly: magnitude) { return .int(small) }
-    // A sign is no part of an unsigned number.
+    // `ParseUint` rejects a sign.
     return sign == UInt8(ascii: "+") ? nil : .decimal(String(magnitude))
   }
 
-  /// A date, or a date and a time, in the forms that go-yaml knows.
+  /// True for a date, or a date and time, in a format that go-yaml accepts.
   private static func isTimestamp(_ bytes: [UInt8]) -> Bool {
     guard bytes.count >= 8, bytes[4] == UInt8(ascii: "-"), bytes[..<4].allSatisfy(isDigit) else {
       return false

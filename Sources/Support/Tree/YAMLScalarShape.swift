@@ -22,8 +22,8 @@ struct ScalarShape {
   }
 
   func style(isKey: Bool) -> Style {
-    var style: Style =
-      hasNewLine ? .literal : isPlainString ? .plain : .doubleQuoted
+    var style: Style = isPlainString ? .plain : .doubleQuoted
+    if hasNewLine { style = .literal }
     if isKey, isMultiline { style = .doubleQuoted }
     if style == .plain, !allowsPlain || isEmpty && isKey { style = .singleQuoted }
     if style == .singleQuoted, !allowsSingleQuoted { style = .doubleQuoted }
@@ -85,7 +85,7 @@ struct ScalarShape {
   }
 }
 
-/// `1:30` and the like, which other readers of YAML 1.1 take for a number of base 60.
+/// True for text such as `1:30`, which other YAML 1.1 parsers read as a base-60 number.
 public func isSexagesimal(_ text: String) -> Bool {
   guard text.utf8.contains(UInt8(ascii: ":")) else { return false }
   var rest = Array(text.utf8)[...]

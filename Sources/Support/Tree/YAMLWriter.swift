@@ -16,7 +16,7 @@ struct YAMLWriter {
   /// The column after which scalars are folded.
   var width: Int = 80
 
-  /// Where a node stands, which decides on indentation and quoting.
+  /// A node's position in its parent, which determines indentation and quoting.
   enum Context { case root, sequence, mapping, simpleKey }
 
   mutating func document(_ value: Value) {
@@ -30,7 +30,7 @@ struct YAMLWriter {
     case .bool(let flag): writeScalar(flag ? "true" : "false", in: context, isPlain: true)
     case .int(let number): writeScalar(String(number), in: context, isPlain: true)
     case .decimal(let text):
-      // Up to 64 bits go-yaml keeps a whole number whole.
+      // go-yaml prints an integer of up to 64 bits without an exponent.
       let number = UInt64(text) == nil ? DecimalText(text.utf8)?.general : nil
       writeScalar(number ?? text, in: context, isPlain: true)
     case .string(let text): writeScalar(foldingNextLines(text), in: context, isPlain: false)
@@ -151,7 +151,8 @@ struct YAMLWriter {
   }
 
   private mutating func writeDoubleQuoted(_ scalars: [Unicode.Scalar], folds: Bool) {
-    // Upstream looks for a byte order mark at the text's beginning, wherever it is in the text.
+    // Upstream checks only the first character for a byte order mark, and then escapes every
+    // character.
     let beginsWithMark = scalars.first == "\u{FEFF}"
     writeIndicator("\"", needsSpace: true)
     var wasSpace = false
@@ -263,8 +264,13 @@ struct YAMLWriter {
       default: nil
       }
     if let short { return put(short) }
-    let width = scalar.value <= 0xFF ? 2 : scalar.value <= 0xFFFF ? 4 : 8
-    put(width == 2 ? "x" : width == 4 ? "u" : "U")
+    let (prefix, width): (Unicode.Scalar, Int) =
+      switch scalar.value {
+      case ...0xFF: ("x", 2)
+      case ...0xFFFF: ("u", 4)
+      default: ("U", 8)
+      }
+    put(prefix)
     let digits = String(scalar.value, radix: 16, uppercase: true)
     for _ in digits.utf8.count..<width { put("0") }
     for digit in digits.unicodeScalars { put(digit) }

@@ -1,6 +1,7 @@
-/// Words with their meanings side by side, each meaning wrapped in a column of its own.
+/// Formats a definition list in two columns, wrapping each definition in its own column.
 package enum Definitions {
-  /// - Parameter width: the width of the whole; where little is left beside the words, meanings stand below them.
+  /// - Parameter width: The total width. If too little remains beside the terms, each definition
+  ///   goes below its term.
   package static func lines(_ rows: [(String, String)], width: Int) -> [String] {
     let column = min(rows.map { $0.0.displayWidth }.max() ?? 0, 16) + 4
     let indent = String(repeating: " ", count: width - column < 24 ? 6 : column)

@@ -1,8 +1,8 @@
-/// How many columns of a terminal text takes: UAX #11 per `Character`, independent of any locale.
+/// The number of terminal columns that text occupies, per UAX #11 and independent of the locale.
 ///
-/// Wide and fullwidth characters, emoji (also families joined by ZWJ, flags and keycaps) take two
-/// columns, combining marks and format characters none, everything else, ambiguous ones too, one.
-/// Control characters, tabs and newlines among them, count nothing.
+/// Wide and fullwidth characters take two columns, as do emoji, including ZWJ sequences, flags and
+/// keycaps. Combining marks, format characters and control characters, including tabs and newlines,
+/// take none. All others take one, including those of ambiguous width.
 package enum DisplayWidth {
   /// The columns that a text takes on one line.
   package static func of(_ text: some StringProtocol) -> Int {
@@ -44,7 +44,8 @@ package enum DisplayWidth {
     (0x1F1E6...0x1F1FF).contains(scalar.value)
   }
 
-  /// Asked for by VS16, or an emoji that a modifier or a joined emoji follows.
+  /// True for an emoji followed by variation selector 16, a skin tone modifier or a zero-width
+  /// joiner.
   private static func isPresentedAsEmoji(
     _ first: Unicode.Scalar, _ scalars: Character.UnicodeScalarView
   ) -> Bool {
@@ -59,7 +60,7 @@ package enum DisplayWidth {
     let value = scalar.value
     if value < 0xA0 { return true }
     if value < 0x300 { return false }
-    // Vowels and finals of conjoining Hangul stand in the block of their initial.
+    // Conjoining Hangul vowels and finals are drawn in the cell of their initial consonant.
     if (0x1160...0x11FF).contains(value) || (0xD7B0...0xD7FF).contains(value) { return true }
     if (0x3400...0x9FFF).contains(value) || (0xAC00...0xD7A3).contains(value) { return false }
     switch scalar.properties.generalCategory {

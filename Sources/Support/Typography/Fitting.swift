@@ -1,11 +1,11 @@
-/// On which side of a column text stands.
+/// The alignment of text within a column.
 package enum Alignment: Sendable { case left, right }
 
 extension StringProtocol {
   /// The columns that this text takes on a terminal.
   package var displayWidth: Int { DisplayWidth.of(self) }
 
-  /// The text filled with blanks to a width; unchanged where it is already as wide or wider.
+  /// Pads the text with spaces to `width` columns. Wider text is unchanged.
   package func padded(to width: Int, alignment: Alignment = .left) -> String {
     let missing = width - displayWidth
     guard missing > 0 else { return String(self) }
@@ -13,7 +13,7 @@ extension StringProtocol {
     return alignment == .left ? self + blanks : blanks + self
   }
 
-  /// The text cut to at most a width, between characters, with a mark where something was cut.
+  /// Truncates the text to at most `width` columns, and appends `mark` if anything was removed.
   package func truncated(to width: Int, mark: String = "…") -> String {
     guard displayWidth > width else { return String(self) }
     let room = width - mark.displayWidth
@@ -21,7 +21,7 @@ extension StringProtocol {
     return prefix(columns: room) + mark
   }
 
-  /// The longest beginning that takes at most so many columns.
+  /// The longest prefix that fits in `columns`.
   package func prefix(columns: Int) -> SubSequence {
     var used = 0
     var end = startIndex

@@ -1,6 +1,7 @@
 extension StringProtocol {
-  /// A line in pieces of at most a width, broken between words and by the rules for Chinese. Blanks within it stay as
-  /// they are, which columns and indents need; `wrapped` sets paragraphs.
+  /// Breaks one line into lines of at most `width` columns, between words or by the rules for
+  /// Chinese. Unlike `wrapped`, which fills paragraphs, it preserves runs of spaces for columns and
+  /// indentation.
   package func folded(width: Int, continuation: String = "") -> [String] {
     guard displayWidth > width else { return [String(self)] }
     let characters = Array(self)
@@ -11,21 +12,24 @@ extension StringProtocol {
       let room = Swift.max(2, width - lead.displayWidth)
       var used = 0
       var end = start
-      var last = nil as Int?
+      var lastBreak = nil as Int?
       while end < characters.count {
         used += DisplayWidth.of(characters[end])
         if used > room, end > start { break }
-        if end > start, Wrapping.canBreak(characters[end - 1], characters[end]) { last = end }
+        if end > start, Wrapping.canBreak(characters[end - 1], characters[end]) { lastBreak = end }
         end += 1
       }
       if end < characters.count {
-        let isWhole = characters[end] == " "
-        if isWhole || Wrapping.canBreak(characters[end - 1], characters[end]) { last = end }
-        // A line of nothing but its indent says nothing.
-        let isBlank = characters[start..<(last ?? start)].allSatisfy { $0 == " " }
-        // A word wider than the line may be a list, `a|b` or `a,b`, which breaks between its members.
-        let joint = characters[start..<end].lastIndex { "|,".contains($0) }.map { $0 + 1 }
-        end = (isBlank ? joint : last) ?? end
+        let endsAtSpace = characters[end] == " "
+        if endsAtSpace || Wrapping.canBreak(characters[end - 1], characters[end]) {
+          lastBreak = end
+        }
+        // Avoid a break that leaves only indentation on the line.
+        let isBlank = characters[start..<(lastBreak ?? start)].allSatisfy { $0 == " " }
+        // A word wider than the line may be a list, such as `a|b` or `a,b`, so break after a
+        // separator.
+        let afterSeparator = characters[start..<end].lastIndex { "|,".contains($0) }.map { $0 + 1 }
+        end = (isBlank ? afterSeparator : lastBreak) ?? end
       }
       var line = lead + String(characters[start..<end])
       while line.last == " " { line.removeLast() }
@@ -36,7 +40,8 @@ extension StringProtocol {
     return lines
   }
 
-  /// The last cell of a row behind the others, as ended lines; it goes on in its own column where that leaves room.
+  /// Appends this text to `head` as a row's last cell, and returns newline-terminated lines.
+  /// Continuation lines align with the cell if that leaves enough room.
   package func hanging(behind head: String, width: Int) -> String {
     let indent = width - head.displayWidth < 20 ? 6 : head.displayWidth
     return (head + self).folded(width: width, continuation: String(repeating: " ", count: indent))

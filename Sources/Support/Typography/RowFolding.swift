@@ -49,6 +49,7 @@ package struct RowFolding: Sendable {
       || text.hasPrefix("(") && text.hasSuffix(".)")
   }
 
+  /// Replaces the tabs with two spaces in the rows of a tab-separated table that is too wide.
   private mutating func untabbed(_ line: Substring, _ width: Int) -> Substring {
     guard line.utf8.contains(9) else { return line }
     let cells: [Substring] = line.split(separator: "\t", omittingEmptySubsequences: false)
@@ -77,6 +78,7 @@ package struct RowFolding: Sendable {
     return result
   }
 
+  /// Removes the `|` separators from a framed row; nil for any other line.
   private static func plain(_ line: Substring) -> Substring? {
     guard line.last == "|", let start = line.firstIndex(of: "|") else { return nil }
     let cells: [String] = line[start...].split(separator: "|").map { cell in
@@ -91,13 +93,14 @@ package struct RowFolding: Sendable {
 private struct Table: Sendable {
   /// The indent of the lines that continue a row.
   private static let hanging: Int = 4
-  /// The least width at which a wrapped last column is easy to read.
-  private static let leastWords: Int = 28
+  /// The minimum width at which a wrapped last column is easy to read.
+  private static let minimumWrapWidth: Int = 28
   /// Nearly every pod has these, so they are not worth a second row.
   private static let unremarkable: [String] = ["NOMINATED NODE: <none>", "READINESS GATES: <none>"]
 
   private let names: [String]
   private let starts: [Int]
+  /// The number of columns that stay in the table.
   private var kept: Int
 
   /// Fails unless the line is a header: names in capitals, or names with dashes below them.
@@ -127,16 +130,16 @@ private struct Table: Sendable {
     guard kept < starts.count || line.utf8.count > width else { return nil }
     let row: [Character] = Array(line)
     // The columns of a watch grow with its rows.
-    let places: [Int] = isAligned(row) ? starts : Self.starts(in: row)
-    guard places.count == starts.count, row.count > places[1] else { return nil }
-    let count: Int = fitting(row, places, width)
-    let cells: [String] = Self.cells(of: row, at: places)
-    if count == places.count, let last = places.last, line.displayWidth > width {
+    let columnStarts: [Int] = isAligned(row) ? starts : Self.starts(in: row)
+    guard columnStarts.count == starts.count, row.count > columnStarts[1] else { return nil }
+    let count: Int = fitting(row, columnStarts, width)
+    let cells: [String] = Self.cells(of: row, at: columnStarts)
+    if count == columnStarts.count, let last = columnStarts.last, line.displayWidth > width {
       let parts: [String] = cells[count - 1].folded(width: width - last, continuation: "")
       let indent = String(repeating: " ", count: last)
       return parts.enumerated().map { ($0 == 0 ? String(row.prefix(last)) : indent) + $1 }
     }
-    var lines: [String] = [Self.head(row, places, count)]
+    var lines: [String] = [Self.head(row, columnStarts, count)]
     if Self.isRule(line) { return lines }
     let indent = String(repeating: " ", count: starts[0] + Self.hanging)
     for (name, cell) in zip(names, cells).dropFirst(count) where !cell.isEmpty {
@@ -154,15 +157,16 @@ private struct Table: Sendable {
     return lines
   }
 
-  /// How many columns of a row stay. The last one stays if its words have room to wrap below each other.
-  private func fitting(_ row: [Character], _ places: [Int], _ width: Int) -> Int {
-    if kept == places.count, let last = places.last, width - last >= Self.leastWords,
+  /// The number of a row's columns that fit. The last column is kept if it has room to wrap.
+  private func fitting(_ row: [Character], _ columnStarts: [Int], _ width: Int) -> Int {
+    if kept == columnStarts.count, let last = columnStarts.last,
+      width - last >= Self.minimumWrapWidth,
       Self.isBreakable(String(row.dropFirst(last)), within: width - last)
     {
       return kept
     }
     var count: Int = kept
-    while count > 1, Self.head(row, places, count).displayWidth > width { count -= 1 }
+    while count > 1, Self.head(row, columnStarts, count).displayWidth > width { count -= 1 }
     return count
   }
 

@@ -1,9 +1,11 @@
-/// Text from anywhere (a lesson, a transcript, a pod's log, a typed line) as a terminal may have it: control characters
-/// and those that turn the direction of writing round are shown and do nothing.
+/// Makes untrusted text, such as a lesson, a transcript, a pod's log or a typed line, safe to print
+/// to a terminal. Control characters and bidirectional formatting characters are shown as escapes.
 package enum TerminalSanitizer {
-  /// The text with every such character in letters: `^[` for ESC, as kubectl shows it, `\r`, `\u202e`.
+  /// Replaces each such character with an escape: `^[` for ESC, as kubectl shows it, `\r` or
+  /// `\u202e`.
   ///
-  /// Newlines and tabs stay. With `keepingColors` sequences that only colour or emphasise stay as well.
+  /// Newlines and tabs are kept. `keepingColors` also keeps SGR sequences, which only set colors
+  /// and styles.
   package static func text(_ text: String, keepingColors: Bool = false) -> String {
     guard text.unicodeScalars.contains(where: isControl) else { return text }
     var result = String.UnicodeScalarView()
@@ -11,7 +13,7 @@ package enum TerminalSanitizer {
     while let scalar = rest.popFirst() {
       switch scalar {
       case "\n", "\t": result.append(scalar)
-      // A newline of DOS or of a terminal in raw mode.
+      // Keep CRLF, the line ending of DOS and of terminals in raw mode.
       case "\r" where rest.first == "\n": result.append(scalar)
       case "\r": result.append(contentsOf: "\\r".unicodeScalars)
       case "\u{1B}":
@@ -30,7 +32,7 @@ package enum TerminalSanitizer {
           result.append(scalar)
           continue
         }
-        // In JSON this stands for the same character.
+        // Inside JSON, this escape decodes to the same character.
         let digits = String(scalar.value, radix: 16)
         result.append(
           contentsOf: ("\\u" + String(repeating: "0", count: 4 - digits.count) + digits)
@@ -40,7 +42,8 @@ package enum TerminalSanitizer {
     return String(result)
   }
 
-  /// The same for a name or the like: it stays on its line, so that it cannot pass for another one.
+  /// Sanitizes a name or similar text and keeps it on one line, so that it cannot forge another
+  /// line of output.
   package static func line(_ text: String) -> String {
     TerminalSanitizer.text(text).replacing("\r\n", with: "\\n").replacing("\n", with: "\\n")
       .replacing("\t", with: " ")
@@ -50,7 +53,8 @@ package enum TerminalSanitizer {
     scalar.value < 0x20 ? scalar != "\n" && scalar != "\t" : isHidden(scalar)
   }
 
-  /// DEL, C1, and what turns the direction of writing round (Unicode's Bidi_Control).
+  /// True for DEL, C1 controls, line and paragraph separators, and Unicode's Bidi_Control
+  /// characters.
   private static func isHidden(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0x7F...0x9F, 0x061C, 0x200E, 0x200F, 0x2028...0x202E, 0x2066...0x2069: true
@@ -58,7 +62,7 @@ package enum TerminalSanitizer {
     }
   }
 
-  /// The length of `[…m` at a text's start.
+  /// The length of a leading `[…m`, the rest of an SGR sequence after ESC.
   private static func colorLength(_ text: Substring.UnicodeScalarView) -> Int? {
     guard text.first == "[" else { return nil }
     var length = 1

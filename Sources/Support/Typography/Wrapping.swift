@@ -1,5 +1,6 @@
-/// Breaks paragraphs of Chinese and Latin text into lines: kinsoku shori as in GB/T 15834 and
-/// JIS X 4051, kept to the rules that can be held by moving a character to the next line.
+/// Breaks paragraphs of Chinese and Latin text into lines. It follows the line-breaking rules
+/// (kinsoku shori) of GB/T 15834 and JIS X 4051 that can be met by moving a character to the next
+/// line.
 struct Wrapping {
   /// Characters that may not begin a line.
   static let closing = Set<Character>(
@@ -15,7 +16,9 @@ struct Wrapping {
   }
 
   let width: Int
+  /// The indent of the first line.
   let first: String
+  /// The indent of the other lines.
   let rest: String
 
   func lines(of text: some StringProtocol) -> [String] {
@@ -79,7 +82,8 @@ struct Wrapping {
     return count
   }
 
-  /// Words, and single wide characters with the punctuation that may not leave them.
+  /// Splits a paragraph into words and single wide characters, each with the punctuation that must
+  /// stay attached.
   static func pieces(of paragraph: some StringProtocol) -> [Piece] {
     var pieces: [Piece] = []
     var blank = false
@@ -117,8 +121,8 @@ struct Wrapping {
 }
 
 extension StringProtocol {
-  /// The text as lines of at most a width. Newlines stay; blanks where a line ends go, others
-  /// become one; words stay whole unless one is wider than a line.
+  /// Wraps the text to at most `width` columns. Newlines are kept, runs of spaces collapse, and a
+  /// word is split only if it is wider than a line.
   package func wrapped(
     width: Int, indent: String = "", continuation: String? = nil
   ) -> [String] {

@@ -5,7 +5,8 @@ import Tree
 
 // A container's complete environment, which depends on the Services in the store.
 extension ContainerEnvironment {
-  /// The variables of a container: the image's, the Services', and the pod's own over them.
+  /// Returns a container's variables. In increasing precedence, they come from the image, the
+  /// Services and the pod's spec.
   package static func all(of view: ContainerView, _ store: Store) -> StringMap {
     let user: Int64 = ContainerIdentity(view.spec, view.pod.spec, view.image).user
     var result: StringMap = [
@@ -13,22 +14,24 @@ extension ContainerEnvironment {
       "HOSTNAME": view.hostName, "HOME": view.image?.account(user).home ?? "/root",
     ]
     if let image = view.image { result = result.merging(image.environment) }
-    return result.merging(givenVariables(of: view, store))
+    return result.merging(kubeletVariables(of: view, store))
   }
 
-  /// The environment that the kubelet gives a container: the Services' variables, and the pod's own over them.
-  private static func givenVariables(of view: ContainerView, _ store: Store) -> StringMap {
-    // The Services that there were when the container started.
+  /// The variables that the kubelet sets: those of the Services, overridden by those of the pod's
+  /// spec.
+  private static func kubeletVariables(of view: ContainerView, _ store: Store) -> StringMap {
+    // Only the Services that existed when the container started count.
     let started = view.worker[container: view.spec.name]?.startedAt.map { Time($0) }
     let services = ServiceVariables.variables(of: view.pod, services(until: started, store))
     return services.merging(
       variables(of: view, services: services))
   }
 
-  /// A container's line with `$(NAME)` replaced, as the kubelet hands it to the runtime (`ExpandContainerCommandAndArgs`).
+  /// Expands `$(NAME)` in a shell-quoted command line, as the kubelet does before it calls the
+  /// runtime (`ExpandContainerCommandAndArgs`).
   ///
-  /// The words of the line are quoted as a shell reads them, and so are the values. A probe's knows
-  /// only what the spec spells out.
+  /// Values are escaped for use inside single quotes. A probe can refer only to variables that have
+  /// a literal value in the spec.
   package static func expandedLine(
     _ line: String, isProbe: Bool, _ store: Store, container: () -> ContainerView?
   ) -> String {
@@ -38,7 +41,7 @@ extension ContainerEnvironment {
     let known: StringMap =
       isProbe
       ? StringMap(view.spec.env.filter(\.valueFrom.isNull).map { ($0.name, $0.value) })
-      : givenVariables(of: view, store)
+      : kubeletVariables(of: view, store)
     return expanded(line) {
       known[$0]?.replacing("'", with: "'\\''")
     }

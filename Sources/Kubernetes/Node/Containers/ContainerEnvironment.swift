@@ -1,7 +1,8 @@
 import Resources
 import Tree
 
-/// The variables that a container's spec gives it (`pkg/kubelet/kubelet_pods.go`, makeEnvironmentVariables).
+/// Computes a container's environment variables from its spec (`makeEnvironmentVariables` in
+/// `pkg/kubelet/kubelet_pods.go`).
 package enum ContainerEnvironment {
   typealias Reference = (source: PodConfiguration.Source, name: String, isOptional: Bool)
 
@@ -19,6 +20,7 @@ package enum ContainerEnvironment {
     return result
   }
 
+  /// Reads a reference from whichever of the two fields `tree` has.
   static func reference(_ tree: Value, _ map: String, _ secret: String) -> Reference? {
     for (key, source) in [(map, PodConfiguration.Source.configMap), (secret, .secret)] {
       if let found = tree[key], let name = found["name"]?.string {
@@ -28,10 +30,10 @@ package enum ContainerEnvironment {
     return nil
   }
 
-  /// A ConfigMap or Secret that is missing, or one of its keys.
+  /// A missing ConfigMap or Secret or, if `key` is set, a missing key in it.
   typealias Gap = (item: PodConfiguration.Item, key: String?)
 
-  /// Why a container cannot be created, as `CreateContainerConfigError` says it; nil when it can.
+  /// Returns the message for `CreateContainerConfigError`, or nil if all references resolve.
   static func problem(of spec: Container, _ worker: PodWorker) -> String? {
     guard let (item, key) = gap(of: spec, worker.configuration) else { return nil }
     if let key {
@@ -41,6 +43,7 @@ package enum ContainerEnvironment {
       ? "\(item.source.word) \(quoted(item.name)) not found" : item.problem
   }
 
+  /// Returns the first required object or key that is missing.
   static func gap(of spec: Container, _ configuration: PodConfiguration) -> Gap? {
     for (source, name, isOptional) in references(of: spec) where !isOptional {
       if let item = configuration.item(source, name), item.data == nil { return (item, nil) }
@@ -59,7 +62,8 @@ package enum ContainerEnvironment {
     return nil
   }
 
-  /// The variables of the spec; their values may name one another, and those of Services.
+  /// Resolves the spec's `envFrom` and `env`. A value can refer to an earlier variable or to one in
+  /// `services`.
   static func variables(of view: ContainerView, services: StringMap) -> StringMap {
     let spec = view.spec
     let worker = view.worker
@@ -82,7 +86,8 @@ package enum ContainerEnvironment {
   }
 
   private static func value(of tree: Value, _ view: ContainerView) -> String? {
-    // Variables are set when the container starts, so later labels and sizes do not reach them.
+    // Variables are set when the container starts, so later changes to labels or resources do not
+    // affect them.
     var worker = view.worker
     if let container = worker[container: view.spec.name], container.isAlive {
       worker.pod = container.podAtStart ?? worker.pod
@@ -100,7 +105,8 @@ package enum ContainerEnvironment {
     return worker.configuration.data(source, name)?[key]
   }
 
-  /// Replaces `$(NAME)` by a known variable; `$$` stands for one dollar sign (`third_party/forked/golang/expansion`).
+  /// Expands `$(NAME)`, leaving unknown names unchanged. `$$` is an escaped dollar sign
+  /// (`third_party/forked/golang/expansion`).
   package static func expanded(_ text: String, _ value: (String) -> String?) -> String {
     var result = ""
     var rest = text[...]

@@ -3,7 +3,7 @@ import Resources
 import Simulation
 import Tree
 
-/// A container as the kubelet of its node knows it.
+/// A pod's container, with everything that its kubelet knows about it.
 package struct ContainerView: Sendable {
   package let node: String
   let nodeAddress: String
@@ -15,10 +15,11 @@ package struct ContainerView: Sendable {
 
   package var pod: Object<Pod> { worker.pod }
   package func limit(_ resource: String) -> Quantity? { pod.limit(resource, of: spec) }
-  /// A pod on the node's network goes by the node's name.
+  /// A pod on the host network uses the node's name.
   var hostName: String { pod.spec.hostNetwork ? node : pod.kernelHostName }
 
-  /// True when nothing in the spec makes the container's server differ from others of the same image.
+  /// True if nothing in the spec makes the container's server differ from others of the same image,
+  /// so that it can use `ContainerRuntime.sharedServers`.
   var isCommon: Bool { image?.isPushed != true && Self.isCommon(spec, pod) }
 
   static func isCommon(_ spec: Container, _ pod: Object<Pod>) -> Bool {
@@ -60,11 +61,12 @@ extension ContainerView {
   /// The path of a container's termination log within its pod's directory.
   static func terminationLog(_ container: String) -> String { "containers/\(container)/end" }
 
-  /// A container's termination message for its status: the text of its termination log or, if
-  /// `terminationMessagePolicy` asks for it, the end of its log.
+  /// Returns the termination message for a container's status: the contents of its termination log
+  /// or, if `terminationMessagePolicy` allows it, the end of its log. The size limits are the
+  /// kubelet's.
   package func terminationMessage(status: Int32, _ files: Disks, log: ContainerLog?) -> String {
-    let spot = NodePaths.podFolder(pod.uid) + "/" + Self.terminationLog(spec.name)
-    if case .node(let file)? = files[DiskName.host(node), spot], let text = file.text,
+    let path = NodePaths.podFolder(pod.uid) + "/" + Self.terminationLog(spec.name)
+    if case .node(let file)? = files[DiskName.host(node), path], let text = file.text,
       !text.isEmpty
     {
       return String(text.unicodeScalars.prefix(4096))

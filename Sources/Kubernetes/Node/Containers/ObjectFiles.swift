@@ -2,8 +2,9 @@ import Files
 import Resources
 import Tree
 
-/// The folder that the kubelet writes for a ConfigMap, a Secret and the like (`pkg/volume/util/atomic_writer.go`): the
-/// files lie in a folder with a date, and links lead there, so that all of them change at once.
+/// Builds the directory that the kubelet writes for a ConfigMap, Secret or similar volume
+/// (`pkg/volume/util/atomic_writer.go`). The files are in a timestamped directory and are reached
+/// through the `..data` link, so that they all change atomically.
 enum ObjectFiles {
   static func tree(_ texts: StringMap, _ volume: Volume, group: Int64, since start: Time?)
     -> FileTree
@@ -26,14 +27,14 @@ enum ObjectFiles {
     return tree
   }
 
-  /// The mode of a file: its own, else that of the volume.
+  /// Returns a file's `mode` from `items`, or else the volume's `defaultMode`.
   private static func mode(of path: String, _ volume: Volume) -> UInt16 {
     let trees = [
       volume.configMap, volume.secret, volume.projected, volume.rest["downwardAPI"] ?? .null,
     ]
-    var common: Int64 = 0o644
+    var defaultMode: Int64 = 0o644
     for tree in trees where !tree.isNull {
-      common = tree["defaultMode"]?.int ?? common
+      defaultMode = tree["defaultMode"]?.int ?? defaultMode
       let sources = tree["sources"]?.array?.flatMap { source in
         ["configMap", "secret", "downwardAPI"].compactMap { source[$0] }
       }
@@ -42,6 +43,6 @@ enum ObjectFiles {
         if let mode = item?["mode"]?.int { return UInt16(truncatingIfNeeded: mode & 0o777) }
       }
     }
-    return UInt16(truncatingIfNeeded: common & 0o777)
+    return UInt16(truncatingIfNeeded: defaultMode & 0o777)
   }
 }

@@ -3,9 +3,9 @@ import Resources
 // A pod's host names (`GeneratePodHostNameAndDomain`, `GetNodenameForKernel`).
 extension Object where K == Pod {
   var shortHostName: String {
-    let wanted = body.spec.rest["hostname"]?.string ?? ""
+    let hostname = body.spec.rest["hostname"]?.string ?? ""
     // A DNS label has at most 63 characters and ends in a letter or digit.
-    var label = String((wanted.isEmpty ? name : wanted).prefix(63))
+    var label = String((hostname.isEmpty ? name : hostname).prefix(63))
     while label.hasSuffix("-") || label.hasSuffix(".") { label.removeLast() }
     return label
   }

@@ -18,21 +18,22 @@ package struct PodConfiguration: Sendable {
   struct Item: Sendable {
     let source: Source
     let name: String
-    /// nil until it was found.
+    /// Nil if the object has not been read or does not exist.
     var data: StringMap?
+    /// The error message of the last failed read.
     var problem = ""
   }
 
   var items: [Item] = []
-  /// Answers that are still to come.
+  /// The number of reads that have no response yet.
   var outstanding = 0
-  /// Read since the last start of a container.
+  /// True if all items have been read since a container last ended or failed to start.
   var isFresh = false
-  /// Tries of mounting that have failed.
+  /// The number of failed attempts to mount the pod's volumes.
   var failures: Int64 = 0
   /// True while a disk of the pod is attached to another node.
   var awaitsDisk: Bool = false
-  /// When the next try may be made.
+  /// The earliest time of the next attempt to mount the volumes and create the sandbox.
   var notBefore: Instant?
 
   init(_ spec: PodSpec) {
@@ -46,30 +47,31 @@ package struct PodConfiguration: Sendable {
   }
 
   private mutating func add(_ source: Source, _ name: String) {
-    // Every namespace gets this one soon, and every pod mounts it.
+    // Skip the root CA ConfigMap, which every namespace soon gets and every pod mounts.
     if source == .configMap, name == RootCAPublisher.name { return }
     if items.contains(where: { $0.source == source && $0.name == name }) { return }
     items.append(Item(source: source, name: name))
   }
 
-  mutating func take(_ response: Response, for place: Int) {
-    guard items.indices.contains(place) else { return }
+  /// Stores the response to the read of the item at `index`.
+  mutating func take(_ response: Response, for index: Int) {
+    guard items.indices.contains(index) else { return }
     outstanding -= 1
-    items[place].data = nil
+    items[index].data = nil
     switch response.body {
     case .record(let record):
-      items[place].data = Self.texts(of: record)
-      items[place].problem = ""
+      items[index].data = Self.texts(of: record)
+      items[index].problem = ""
     case .failure(let status):
-      items[place].problem =
+      items[index].problem =
         status.reason == "NotFound"
-        ? "\(items[place].source.word) \(quoted(items[place].name)) not found" : status.message
+        ? "\(items[index].source.word) \(quoted(items[index].name)) not found" : status.message
     default: break
     }
     if outstanding == 0 { isFresh = true }
   }
 
-  /// What the kubelet would read now.
+  /// Returns the configuration that the kubelet would read from the store now.
   func current(in store: Store, namespace: String) -> PodConfiguration {
     var now: PodConfiguration = self
     for (index, item) in items.enumerated() {

@@ -52,7 +52,7 @@ extension PodVolumes {
     return mounts
   }
 
-  /// A container's own layer over those of its image.
+  /// Returns an overlay mount of a container's writable layer and its image's layers.
   private static func overlay(_ point: String, of container: ContainerView, disk: String) -> Mount {
     var root = Mount(point, source: "overlay", type: "overlay")
     root.disk = disk
@@ -72,7 +72,7 @@ extension FileView {
 }
 
 extension Container {
-  /// A directory comes before what is mounted in it.
+  /// The mounts, with each directory before anything that is mounted inside it.
   var orderedMounts: [VolumeMount] {
     volumeMounts.sorted { $0.mountPath.utf8.count < $1.mountPath.utf8.count }
   }

@@ -18,7 +18,7 @@ package protocol VolumeEnvironment: Sendable {
 
 /// Builds the mounts for a pod's volumes and for the files that the kubelet manages.
 package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
-  /// Shared with the files that are generated when they are read.
+  /// The environment, shared with the closures that generate files when they are read.
   package let snapshot: Shared<Environment>
 
   package init(snapshot: Shared<Environment>) { self.snapshot = snapshot }
@@ -37,12 +37,12 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
       mount.layers = [GeneratedFiles([folder + "/" + file: text])]
       return mount
     }
-    var end = mount(
+    var terminationLog = mount(
       container.spec.terminationMessagePath.isEmpty
         ? "/dev/termination-log" : container.spec.terminationMessagePath,
       ContainerView.terminationLog(container.spec.name), { "" })
-    end.isReadOnly = false
-    end.layers = [FileTree([(end.folder, FileNode(.text(""), mode: 0o666))])]
+    terminationLog.isReadOnly = false
+    terminationLog.layers = [FileTree([(terminationLog.folder, FileNode(.text(""), mode: 0o666))])]
     return [
       mount("/etc/hosts", "etc-hosts", { hosts(container) }),
       mount("/etc/hostname", "hostname", { container.hostName + "\n" }),
@@ -52,7 +52,7 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
           ResolverFile.text(
             container.pod, machine: env.resolverFile(of: container.node),
             cluster: env.api.services.nameServer)
-        }), end,
+        }), terminationLog,
     ]
   }
 
@@ -63,18 +63,18 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
     var result = source(of: volume, container, at: point)
     result.isReadOnly =
       result.isReadOnly || mount.readOnly || volume.persistentVolumeClaim?.readOnly == true
-    let below = subPath(of: mount, container)
-    guard !below.isEmpty else { return result }
+    let relativePath = subPath(of: mount, container)
+    guard !relativePath.isEmpty else { return result }
     if VolumeContents.comesFromObjects(volume) {
       result.layers = []
       result.disk = DiskName.host(container.node)
       result.folder = Self.subPathFolder(of: mount, container)
       return result
     }
-    var whole = result
-    whole.point = "/"
-    let path = FilePath.absolute(below, in: "/")
-    let found = (try? FileView([whole]).find(path, env.files))?.path ?? path
+    var volumeRoot = result
+    volumeRoot.point = "/"
+    let path = FilePath.absolute(relativePath, in: "/")
+    let found = (try? FileView([volumeRoot]).find(path, env.files))?.path ?? path
     if found != "/" { result.folder += found }
     return result
   }
@@ -86,13 +86,14 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
     return ContainerEnvironment.expanded(text) { variables[$0] }
   }
 
-  /// Where the node keeps the part of a volume that a container started with.
+  /// The path on the node that holds the copy of a subPath, as it was when the container started.
   static func subPathFolder(of mount: VolumeMount, _ container: ContainerView) -> String {
     let index = container.spec.volumeMounts.firstIndex { $0.mountPath == mount.mountPath } ?? 0
     return NodePaths.podFolder(container.pod.uid)
       + "/volume-subpaths/\(mount.name)/\(container.spec.name)/\(index)"
   }
 
+  /// Returns the mount of a whole volume at `point`.
   func source(
     of volume: Volume, _ container: ContainerView, at point: String
   ) -> Mount {
@@ -113,10 +114,11 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
       var mount = Mount(
         point, source: isMemory ? "tmpfs" : "/dev/sda1", type: isMemory ? "tmpfs" : "ext4")
       mount.isReadOnly = true
-      // Nearly every container has a token, which takes long to sign, and hardly any program reads it.
-      let isLate = VolumeContents.holdsToken(volume)
+      // Build a token volume lazily. Nearly every container has a token, signing it is slow, and
+      // few programs read it.
+      let isLazy = VolumeContents.holdsToken(volume)
       mount.layers = [
-        isLate
+        isLazy
           ? LazyFiles { tree(of: volume, container) }
           : tree(of: volume, container)
       ]
@@ -139,7 +141,7 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
     return path == "/" ? "" : path
   }
 
-  /// The volume that a claim is bound to: a folder of the node, or a disk of its own.
+  /// Mounts a claim's bound volume, which is either a directory on the node or a separate disk.
   private func claimMount(
     _ point: String, _ key: ObjectKey, _ node: String, _ group: Int64?
   ) -> Mount {
@@ -164,7 +166,8 @@ package struct PodVolumes<Environment: VolumeEnvironment>: Sendable {
       since: container.worker.startTime)
   }
 
-  /// The files of a volume that is made from objects, as those are now; the kubelet's own delay in noticing is left out.
+  /// Returns the files of a volume from the objects' current contents. The real kubelet's update
+  /// delay is not simulated.
   private func files(of volume: Volume, _ view: ContainerView) -> StringMap {
     VolumeContents.files(of: volume, view) { source, name in
       let key = ObjectKey(view.pod.namespace, name)

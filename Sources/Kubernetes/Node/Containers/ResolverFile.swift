@@ -5,24 +5,26 @@ import Wire
 
 /// A container's /etc/resolv.conf, which the kubelet writes by the pod's `dnsPolicy` (pkg/kubelet/network/dns).
 package enum ResolverFile {
-  /// The file of a machine of the LAN: the router's resolver, which knows nothing of the cluster.
+  /// The file of a machine on the LAN. It names the router's resolver, which does not know the
+  /// cluster's names.
   package static func ofMachine(server: String) -> String { "nameserver \(server)\n" }
 
   /// - Parameters:
-  ///   - machine: the file of the pod's node.
-  ///   - cluster: the address of the cluster's name server, `clusterDNS` of the kubelet.
+  ///   - machine: The contents of the node's `/etc/resolv.conf`.
+  ///   - cluster: The address of the cluster's DNS server (the kubelet's `clusterDNS`).
   static func text(_ pod: Object<Pod>, machine: String, cluster: String) -> String {
     var servers = [cluster]
     var domains = ["\(pod.namespace).svc.cluster.local", "svc.cluster.local", "cluster.local"]
     var options: [(name: String, value: String?)] = [("ndots", "5")]
     let policy = pod.spec.dnsPolicy
-    let isOwn = policy == "None"
+    let isPolicyNone = policy == "None"
     let lines = machine.split(separator: "\n").map { $0.split(separator: " ").map(String.init) }
     let inherited = lines.last { $0.first == "search" }?.dropFirst() ?? []
     domains += inherited
-    if isOwn || policy == "Default" || policy == "ClusterFirst" && pod.spec.hostNetwork {
-      servers = isOwn ? [] : lines.filter { $0.first == "nameserver" }.flatMap { $0.dropFirst() }
-      domains = isOwn ? [] : Array(inherited)
+    if isPolicyNone || policy == "Default" || policy == "ClusterFirst" && pod.spec.hostNetwork {
+      servers =
+        isPolicyNone ? [] : lines.filter { $0.first == "nameserver" }.flatMap { $0.dropFirst() }
+      domains = isPolicyNone ? [] : Array(inherited)
       options = []
     }
     let config = pod.spec.rest["dnsConfig"]
@@ -43,7 +45,7 @@ package enum ResolverFile {
     return text
   }
 
-  /// The file on a node's disk; nil while the node has its default.
+  /// Returns the file on a node's disk, or nil if the node still has the default.
   package static func edited(on disk: String, _ files: Disks) -> String? {
     guard case .node(let file)? = files[disk, "/etc/resolv.conf"] else { return nil }
     return file.text
@@ -51,7 +53,7 @@ package enum ResolverFile {
 }
 
 extension FileView {
-  /// The files by which programs find names.
+  /// The files that programs use to resolve names.
   package func nameFiles(_ files: Disks) -> [(path: String, text: String)] {
     ["/etc/hosts", "/etc/resolv.conf"].compactMap { path in
       let text = (try? find(path, files))?.node.text

@@ -1,6 +1,7 @@
 import Resources
 
-/// The variables by which a container finds the Services that were there before it (`pkg/kubelet/envvars`).
+/// The environment variables that point a container to the Services that existed when it started
+/// (`pkg/kubelet/envvars`).
 enum ServiceVariables {
   static func variables(of pod: Object<Pod>, _ services: [Object<Service>]) -> StringMap {
     var result = StringMap()
@@ -17,11 +18,11 @@ enum ServiceVariables {
   private static func add(_ service: Object<Service>, _ result: inout StringMap) {
     let address = service.spec.clusterIP
     guard let first = service.spec.ports.first else { return }
-    let name = word(service.name)
+    let name = variableName(service.name)
     result[name + "_SERVICE_HOST"] = address
     result[name + "_SERVICE_PORT"] = String(first.port)
     for port in service.spec.ports where !port.name.isEmpty {
-      result["\(name)_SERVICE_PORT_\(word(port.name))"] = String(port.port)
+      result["\(name)_SERVICE_PORT_\(variableName(port.name))"] = String(port.port)
     }
     result[name + "_PORT"] = "\(first.protocol.lowercased())://\(address):\(first.port)"
     for port in service.spec.ports {
@@ -33,7 +34,7 @@ enum ServiceVariables {
     }
   }
 
-  private static func word(_ name: String) -> String {
+  private static func variableName(_ name: String) -> String {
     name.uppercased().replacing("-", with: "_")
   }
 }

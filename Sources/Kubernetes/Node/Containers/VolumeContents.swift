@@ -1,7 +1,8 @@
 import Resources
 import Tree
 
-/// The contents of a pod's volumes that are made from objects: file names with their texts.
+/// Computes the files of the volumes that the kubelet generates from API objects: configMap,
+/// secret, downwardAPI and projected.
 enum VolumeContents {
   typealias Reference = (source: PodConfiguration.Source, name: String, isOptional: Bool)
   typealias Lookup = (PodConfiguration.Source, String) -> StringMap?
@@ -21,7 +22,7 @@ enum VolumeContents {
     return result
   }
 
-  /// Why a volume cannot be mounted, as FailedMount says it; nil when it can.
+  /// Returns the message for a FailedMount event, or nil if the volume can be mounted.
   static func problem(of volume: Volume, _ configuration: PodConfiguration) -> String? {
     guard let (item, key) = gap(in: volume, configuration) else { return nil }
     guard let key else {
@@ -33,7 +34,7 @@ enum VolumeContents {
       : "references non-existent secret key: \(key)"
   }
 
-  /// The first object that a volume lacks, or the object whose key it lacks.
+  /// Returns the first required object that is missing or, if `key` is set, that lacks a key.
   static func gap(in volume: Volume, _ configuration: PodConfiguration) -> (
     item: PodConfiguration.Item, key: String?
   )? {
@@ -61,7 +62,7 @@ enum VolumeContents {
     return nil
   }
 
-  /// True when a volume is made from objects; programs can write to any other.
+  /// True if the kubelet generates the volume from API objects. Such a volume is read-only.
   static func comesFromObjects(_ volume: Volume) -> Bool {
     !volume.configMap.isNull || !volume.secret.isNull || volume.rest["downwardAPI"] != nil
       || volume.projected["sources"]?.array != nil
@@ -94,10 +95,12 @@ enum VolumeContents {
     return result
   }
 
+  /// Returns an object's data, or only the keys in `items` under their new paths.
+  /// - Parameter nameField: The field of `tree` that names the object.
   private static func picked(
-    _ tree: Value, _ source: PodConfiguration.Source, _ key: String, _ lookup: Lookup
+    _ tree: Value, _ source: PodConfiguration.Source, _ nameField: String, _ lookup: Lookup
   ) -> StringMap {
-    let data = lookup(source, tree[key]?.string ?? "") ?? StringMap()
+    let data = lookup(source, tree[nameField]?.string ?? "") ?? StringMap()
     guard let items = tree["items"]?.array else { return data }
     var result = StringMap()
     for item in items {

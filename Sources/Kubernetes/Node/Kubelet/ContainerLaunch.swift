@@ -1,18 +1,21 @@
 import Resources
 
-/// The way a container starts, as its spec and its image have it; the same for all pods of a template.
+/// How a container starts, derived from its spec and image. It is cached, because it is the same
+/// for all pods of a template.
 final class ContainerLaunch: Sendable {
   private let podSpec: Shared<PodSpec>
   private let name: String
   /// The image, if it was built in this world.
   let build: Shared<Image>?
+  /// The command line.
   let line: [String]
   let isServer: Bool
-  /// False when the image does not have the line's program. With `needsCreation`, the node decides instead.
+  /// False if the image lacks the program. If `needsCreation` is true, the node checks this
+  /// instead.
   let isPossible: Bool
   /// What runs instead of `line` when the image's entrypoint script cannot find the program.
   let scriptFailure: [String]?
-  /// True when the server is like all others of its image, and has no memory limit to check.
+  /// True if the server can share its image's state and has no memory limit to check.
   let isCommon: Bool
   /// True when its mounts, program, security profiles or memory limit have to be checked on the node.
   let needsCreation: Bool
@@ -42,7 +45,7 @@ final class ContainerLaunch: Sendable {
       ? ContainerCommand.scriptFailure(of: program, in: image) : nil
   }
 
-  /// True when this is the launch of that container too.
+  /// True if this cached launch also applies to the given container.
   func fits(_ container: String, of pod: Object<Pod>) -> Bool {
     name == container && podSpec.isIdentical(to: pod.body.sharedSpec)
   }

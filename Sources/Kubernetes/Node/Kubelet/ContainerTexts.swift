@@ -3,17 +3,19 @@ import Resources
 import Simulation
 import Tree
 
-/// The texts that a kubelet reports about a container, built once and shared by all pods of a template.
+/// The strings that a kubelet reports about a container, built once and shared by all pods of a
+/// template.
 final class ContainerTexts: Sendable {
   let name: String
-  /// The part of the pod that an event is about.
+  /// The `fieldPath` of the container's events.
   let path: String
-  /// The image as the spec names it, and with its registry and tag.
+  /// The image as the spec names it.
   let image: String
+  /// The image with its registry and tag.
   let normalizedImage: String
-  /// Its identity, as a container's status shows it.
+  /// The `imageID` in the container's status.
   let imageID: String
-  /// The reason why the image's name is none; nil for a valid one.
+  /// The error message if the image name is invalid.
   let invalidity: String?
   /// `volumeMounts` of its status; null without mounts.
   let mounts: Value
@@ -58,14 +60,14 @@ final class ContainerTexts: Sendable {
 }
 
 extension PodWorker {
-  /// The texts of a container with its present image, which may be exchanged while it runs.
+  /// Returns the cached strings of a container, or new ones if its image has changed since.
   func texts(of spec: Container) -> ContainerTexts {
-    let place = texts.wrappedValue.firstIndex { $0.name == spec.name && $0.image == spec.image }
-    if let place { return texts.wrappedValue[place] }
+    let index = texts.wrappedValue.firstIndex { $0.name == spec.name && $0.image == spec.image }
+    if let index { return texts.wrappedValue[index] }
     return ContainerTexts(spec, isInit: pod.spec.initContainers.contains { $0.name == spec.name })
   }
 
-  /// The part of the pod that events about a container name; nothing for the pod as a whole.
+  /// Returns the `fieldPath` for an event about a container. It is empty for the pod as a whole.
   func path(of container: String?) -> String {
     guard let container else { return "" }
     if let known = texts.wrappedValue.first(where: { $0.name == container }) { return known.path }

@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// How far a kubelet has got with one container.
+/// A kubelet's state for one container.
 package struct ContainerWorker: Sendable {
   package enum Phase: Hashable, Sendable {
     case waiting
@@ -14,50 +14,57 @@ package struct ContainerWorker: Sendable {
 
   package let name: String
   package var phase = Phase.waiting
-  /// Why it waits, as `state.waiting` shows it.
-  package var reason = ""
+  /// The reason in `state.waiting`. Nil while the container waits for no specific reason.
+  var waitingReason: WaitingReason?
+  /// `waitingReason` as the API shows it, or an empty string.
+  package var reason: String { waitingReason?.rawValue ?? "" }
   package var message = ""
   package var restarts: Int32 = 0
-  /// True from `stop` to `start`: the kubelet does not start the container again.
+  /// True between the fault commands `stop` and `start`, while the kubelet does not restart the
+  /// container.
   package var isKeptDown = false
-  /// True while SIGSTOP holds its programs, which therefore do not end at SIGTERM.
+  /// True while the container's processes are stopped by SIGSTOP, and therefore ignore SIGTERM.
   package var isHung = false
-  /// True while a fault verb affects the current run.
+  /// True while a fault command affects the current run.
   package var hasInjectedFault: Bool = false
-  /// What ended the last run from outside.
+  /// The external event that ended the last run, if any.
   var interruption: ContainerAccount.Ending.Interruption?
-  /// The end of the current or last run.
+  /// How the current run ended. Nil while it has not ended.
   package var termination: ContainerTerminated? {
     get { end?.wrappedValue }
     set { end = newValue.map { Shared(wrappedValue: $0) } }
   }
-  /// The end of the run before.
+  /// How the previous run ended.
   package var lastTermination: ContainerTerminated? {
     get { endBefore?.wrappedValue }
     set { endBefore = newValue.map { Shared(wrappedValue: $0) } }
   }
-  // Most containers have none: behind references they are small.
+  // These are boxed to keep the struct small, because most containers have neither.
   private var end: Shared<ContainerTerminated>?
   private var endBefore: Shared<ContainerTerminated>?
   package var containerID = ""
-  /// The image that it runs: its whole name, and its identity.
+  /// The full name of the image that the container runs.
   package var image = ""
   package var imageID = ""
-  /// The learner's own image that it started from, whose tag may name another by now.
+  /// The learner's image that the container started from. Its tag may since have moved to another
+  /// image.
   var build: Shared<Image>?
   /// The pod as it was when the container last started, if the container has variables.
   var podAtStart: Object<Pod>?
-  /// When the next try of a pull or a start may be made.
+  /// The earliest time of the next attempt to pull or start.
   package var notBefore: Instant?
-  /// Seconds of the last back-off.
+  /// The current restart back-off in seconds.
   package var backOff: Int64 = 0
+  /// The current pull back-off in seconds.
   package var imageBackOff: Int64 = 0
   package var startedAt: Instant?
   package var isReady = false
+  /// True once the container runs and has passed its startup probe, if it has one.
   package var hasStarted = false
-  /// Runs the image's server, which ends at SIGTERM.
+  /// True if the main program is a simulated server, which exits on SIGTERM.
   package var isServer = false
-  /// Its definition has changed while it ran: it runs again, however it ends.
+  /// True if the container's spec changed while it ran. It then restarts whatever its restart
+  /// policy.
   var isRedefined = false
   package var probes = Probes()
   /// The latest failure of each probe that has not succeeded since.
@@ -67,17 +74,17 @@ package struct ContainerWorker: Sendable {
   var lastKiller: Shared<Failure>?
   /// The running hook; nothing else may proceed until it ends.
   package var hook: HookKind?
-  /// Seconds that a container which is being stopped may take in all.
+  /// The grace period in seconds while the container is being stopped, including its preStop hook.
   var grace: Int64 = 0
 
-  /// A failed probe, or without a kind a failed postStart hook.
+  /// A failed probe or, if `kind` is nil, a failed postStart hook.
   package struct Failure: Sendable {
     let kind: ProbeKind?
     var output: String = ""
     var status: Int32 = 1
   }
 
-  /// Keeps a probe's output; nil is a success.
+  /// Records a probe's result. A nil `failure` means success.
   mutating func record(_ kind: ProbeKind, failure: String?, status: Int32 = 1) {
     if !failures.isEmpty { failures.removeAll { $0.kind == kind } }
     if let failure { failures.append(Failure(kind: kind, output: failure, status: status)) }
@@ -85,12 +92,13 @@ package struct ContainerWorker: Sendable {
 
   /// Counts of the three probes.
   package struct Probes: Hashable, Sendable {
-    /// One probe's counts since it last gave the other answer.
+    /// One probe's consecutive failures or successes.
     package struct Count: Hashable, Sendable {
       package var failures: Int32 = 0
       package var successes: Int32 = 0
       package var hasAnswered = false
-      /// The due time of the next or running check; an earlier timer is from an earlier run or process.
+      /// The due time of the next or running check. A timer that fires earlier belongs to an
+      /// earlier run or kubelet process.
       var due = Instant.zero
 
       /// The timer of a kubelet that was suspended fires late.
@@ -121,11 +129,11 @@ package struct ContainerWorker: Sendable {
 
   init(_ name: String) { self.name = name }
 
-  /// Its program runs from now on.
+  /// Marks the container as running.
   mutating func run(_ spec: Container, since now: Instant) {
     phase = .running(since: now)
     startedAt = now
-    reason = ""
+    waitingReason = nil
     message = ""
     hasStarted = spec.startupProbe == nil
     isReady = spec.readinessProbe == nil && spec.startupProbe == nil
@@ -159,10 +167,10 @@ package struct ContainerWorker: Sendable {
   /// True when a failed pull or start may not be retried yet.
   func isHeldBack(at now: Instant) -> Bool {
     guard let notBefore, notBefore > now else { return false }
-    return reason.hasPrefix("CreateContainer") || reason.hasPrefix("Image")
-      || reason == "ErrImagePull"
+    return waitingReason?.delaysRetry == true
   }
 
+  /// True from the start of the container's creation until it exits.
   var isAlive: Bool {
     switch phase {
     case .running, .stopping, .starting: true

@@ -9,13 +9,14 @@ struct EvictionOrder: Sendable {
   struct Candidate: Sendable {
     let uid: String
     let pod: Object<Pod>
-    /// By container.
+    /// The usage of each container.
     let usage: [Int64]
     let request: Int64
 
     var used: Int64 { usage.reduce(0, +|) }
     var priority: Int32 { pod.spec.priority ?? 0 }
-    /// Pods above their requests go first, then those of lower priority, then those furthest above.
+    /// The sort key. Pods that exceed their requests come first, then those with lower priority,
+    /// then those that exceed their requests by the most.
     var rank: (Int, Int32, Int64) { (used > request ? 0 : 1, priority, request -| used) }
   }
 

@@ -2,8 +2,8 @@ import Resources
 import Scheduling
 import Simulation
 
-/// Slows down the reports of rejected pods. Their controller replaces each at once, which only the clients' rate limits
-/// bound in a real cluster.
+/// Delays the status reports of rejected pods. A controller replaces each such pod at once, a loop
+/// that in a real cluster only the clients' rate limits slow down.
 struct RejectionPace: Sendable {
   private var count: Int64 = 0
   private var last: Instant = .zero
@@ -35,7 +35,8 @@ extension Kubelet {
     scheduleSync(&worker, after: delay, background: delay > .seconds(1), &effects)
   }
 
-  /// A kubelet that starts admits its pods again, the oldest first; they may not all fit any more.
+  /// Admits the pods again after a kubelet restart, oldest first, because they may no longer all
+  /// fit.
   mutating func readmitPods(_ effects: inout Effects) {
     guard let node = reports.node, let machine = reports.machine else { return }
     var body = node.body
@@ -44,13 +45,13 @@ extension Kubelet {
     let active = workers.values.filter(isActive).sorted {
       ($0.startTime?.unixSeconds ?? 0) < ($1.startTime?.unixSeconds ?? 0)
     }
-    for other in active {
-      guard !other.pod.isCritical, let (reason, message) = admission.rejection(of: other.pod)
+    for existing in active {
+      guard !existing.pod.isCritical, let (reason, message) = admission.rejection(of: existing.pod)
       else {
-        admission.add(other.pod)
+        admission.add(existing.pod)
         continue
       }
-      withWorker(other.uid) { kubelet, worker in
+      withWorker(existing.uid) { kubelet, worker in
         kubelet.fail(&worker, for: .rejection(reason: reason, message: message), &effects)
         kubelet.scheduleSync(&worker, &effects)
       }

@@ -16,17 +16,17 @@ extension Kubelet {
       ContainerEnvironment.problem(of: spec, worker)
       ?? ContainerIdentity.problem(of: spec, worker.pod, registry.image(of: spec))
     guard let problem else { return true }
-    postpone(&worker, spot, "CreateContainerConfigError", problem, &effects)
+    postpone(&worker, spot, .createContainerConfigError, problem, &effects)
     return false
   }
 
-  /// Keeps a container that cannot be created waiting, and tries again later.
+  /// Leaves a container that cannot be created in the waiting state, and retries in 10 seconds.
   mutating func postpone(
-    _ worker: inout PodWorker, _ spot: PodWorker.Spot, _ reason: String, _ problem: String,
+    _ worker: inout PodWorker, _ spot: PodWorker.Spot, _ reason: WaitingReason, _ problem: String,
     _ effects: inout Effects
   ) {
     worker[spot].phase = .waiting
-    worker[spot].reason = reason
+    worker[spot].waitingReason = reason
     worker[spot].message = problem
     worker[spot].notBefore = effects.now + .seconds(10)
     if !worker.configuration.items.isEmpty { worker.configuration.isFresh = false }

@@ -3,21 +3,21 @@ import Simulation
 import Tree
 
 extension Ticket {
-  /// The ticket of writes that must reach the API server: they are retried when lost.
+  /// A write that must reach the API server, and is retried if it is lost.
   static let report = Ticket(-1)
-  /// The list with which a watch begins anew.
+  /// The list of pods that precedes a new watch.
   static let list = Ticket(-2)
-  /// The ticket of a request for the kubelet's own node.
+  /// A request for the kubelet's Node.
   static let node = Ticket(-3)
-  /// The renewal of its lease.
+  /// A Lease renewal.
   static let lease = Ticket(-4)
-  /// The creation of its node.
+  /// The creation of the Node.
   static let registration = Ticket(-6)
 }
 
 /// A kubelet's state for recovering from a broken connection: the status manager and the reflector of client-go.
 struct KubeletConnection: Sendable {
-  /// A status or the end of a pod did not get through.
+  /// True if a write with the `.report` ticket failed and must be repeated.
   var hasLostReports = false
   /// The kinds that have neither a watch nor a pending request for one.
   var lostWatches: Set<Int> = []
@@ -27,16 +27,18 @@ struct KubeletConnection: Sendable {
   var isFailing: Bool = false
   /// True when the API server's status of some pod may differ from the kubelet's.
   var hasStaleStatus: Bool = false
-  /// The creation of its node did not get through.
+  /// True if the request to create the Node failed and must be repeated.
   var hasLostRegistration: Bool = false
-  /// It has been up before: what it says of its node may be out of date.
+  /// True once the kubelet has started, so that the next start is a restart.
   var hasStarted = false
-  /// It has started again, and makes its node anew where that is gone.
+  /// True from a restart until the Node has been read. If the Node is gone, the kubelet registers
+  /// it again.
   var isRegistering = false
 }
 
 extension Kubelet {
-  /// Looks at an answer that nobody waits for; after a break the first good one means that the server is back.
+  /// Handles the response to a request with one of the fixed tickets. After a transient failure,
+  /// the first other response means that the API server is back.
   mutating func note(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
     connection.isFailing = response.failure?.isTransient == true
     if connection.isFailing {
@@ -52,24 +54,26 @@ extension Kubelet {
     if let kind = ticket.watchedKind { connection.openWatches.insert(kind) }
     if ticket == .list, case .list(let list) = response.body { return replace(list, &effects) }
     if ticket == .node { return found(response, &effects) }
-    // Somebody has deleted it: the lease's controller makes it anew (`ensureLease` of component-helpers).
+    // The Lease was deleted, so create it again (`ensureLease` in component-helpers).
     if ticket == .lease, response.failure?.code == 404 { sendLease(.create, &effects) }
     resume(&effects)
   }
 
-  /// Lists again at once. After failed requests, the next Lease renewal finds out whether the server is back.
+  /// Lists again at once. If requests are failing, waits for a Lease renewal to show that the API
+  /// server is back.
   mutating func watchEnded(_ kind: Int, _ effects: inout Effects) {
     guard connection.openWatches.remove(kind) != nil else { return }
     connection.lostWatches.insert(kind)
     if !connection.isFailing { resume(&effects) }
   }
 
-  /// Repeats what did not get through. The response to a list is followed by new reports.
+  /// Retries everything that failed. If the pods are listed again, their statuses are resent when
+  /// the list arrives.
   private mutating func resume(_ effects: inout Effects) {
     if connection.lostWatches.remove(Catalog.pods) != nil {
       listPods(&effects)
     } else if connection.hasLostReports {
-      reportAnew(&effects)
+      resendStatuses(&effects)
     }
     if connection.lostWatches.remove(Catalog.nodes) != nil {
       askForNode(&effects)
@@ -81,7 +85,7 @@ extension Kubelet {
     connection.hasLostRegistration = false
   }
 
-  /// Asks for all of its pods, with which a watch begins anew.
+  /// Lists the node's pods. The response starts a new watch.
   func listPods(_ effects: inout Effects) {
     var request = Request(.list, Catalog.pods)
     request.fieldSelector = "spec.nodeName=" + node
@@ -89,7 +93,8 @@ extension Kubelet {
     effects.send(request, .list)
   }
 
-  /// Applies the list after a reconnect: pods that are not in it are gone, the others are updated from it.
+  /// Applies the list after a reconnect. Pods that are not in it are removed, and the others are
+  /// updated.
   private mutating func replace(_ list: ObjectList, _ effects: inout Effects) {
     let pods = list.records.compactMap { $0 as? Object<Pod> }
     let names = pods.map(\.runtimeUID)
@@ -104,10 +109,10 @@ extension Kubelet {
     }
     for pod in pods { receive(.modified, pod, &effects) }
     watchPods(from: list.resourceVersion, &effects)
-    reportAnew(&effects)
+    resendStatuses(&effects)
   }
 
-  private mutating func reportAnew(_ effects: inout Effects) {
+  private mutating func resendStatuses(_ effects: inout Effects) {
     for uid in workers.values.map(\.pod.uid).sorted(by: { $0.precedes($1) }) {
       withWorker(uid) { kubelet, worker in
         worker.sent = nil

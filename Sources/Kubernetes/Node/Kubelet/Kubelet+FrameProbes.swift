@@ -2,25 +2,27 @@ import Resources
 import Simulation
 import Tree
 
-/// A check over the network.
+/// A network probe, or the request of an HTTP lifecycle hook.
 package struct NetworkCheck: Hashable, Sendable {
   /// An address, or the name in the probe's `host`.
   package let host: String
   package let port: Int32
-  /// Nil for one that only connects.
+  /// The HTTP path. Nil for a TCP or gRPC check.
   package var path: String?
   /// Each as `Name: value`.
   package var headers: [String] = []
   package var isSecure = false
   package var isGRPC: Bool = false
+  /// The timeout.
   package var seconds: Int32 = 1
-  /// True when the probed container is the first that the check would try for its port.
+  /// True if the probed container is the first one that the check would try for its port, which
+  /// allows a fast path.
   var reachesOwnContainer: Bool = false
 
   package var address: String { host == "localhost" ? "127.0.0.1" : host }
   var origin: String { "\(isSecure ? "https" : "http")://\(host):\(port)" }
 
-  /// The words with which Go's HTTP client begins an error.
+  /// The prefix of an error message from Go's HTTP client.
   var failurePrefix: String { path.map { "Get \"\(origin)\($0)\": " } ?? "" }
 }
 
@@ -46,7 +48,7 @@ extension Kubelet {
 
   /// The network check that a probe or a hook makes; nil if it makes none, or names a port that the container lacks.
   func networkCheck(_ probe: Probe, _ spec: Container, _ address: String) -> NetworkCheck? {
-    guard let given = probe.port, let port = spec.number(given) else { return nil }
+    guard let probePort = probe.port, let port = spec.number(probePort) else { return nil }
     let host = probe.httpGet?.host ?? probe.tcpSocket?.host ?? ""
     var check = NetworkCheck(
       host: host.isEmpty ? address : host, port: port, isGRPC: !probe.grpc.isNull,

@@ -22,10 +22,10 @@ enum LifecycleHook {
 }
 
 extension Kubelet {
-  /// The least that a container gets between SIGTERM and SIGKILL after its hook.
+  /// The minimum seconds between SIGTERM and SIGKILL after a preStop hook.
   static let leastGrace: Int64 = 2
 
-  /// Begins a hook; false where the container has none.
+  /// Starts a lifecycle hook. Returns false if the container has none.
   mutating func runHook(
     _ kind: HookKind, _ worker: inout PodWorker, _ spec: Container, _ registry: ImageRegistry,
     _ effects: inout Effects
@@ -41,18 +41,19 @@ extension Kubelet {
       let line = command.map(shellQuoted).joined(separator: " ")
       effects.spawn(ProcessSpec(line: line, context: context, role: .hook(kind)))
     case .sleep(let seconds):
-      end(kind, 0, worker.uid, spec, after: .seconds(seconds), &effects)
+      scheduleHookEnd(kind, 0, worker.uid, spec, after: .seconds(seconds), &effects)
     case .get(let probe):
       if let check = networkCheck(probe, spec, worker.address) {
         effects.ask(check, kind, place)
       } else {
-        end(kind, 1, worker.uid, spec, after: Milliseconds(1), &effects)
+        scheduleHookEnd(kind, 1, worker.uid, spec, after: Milliseconds(1), &effects)
       }
     }
     return true
   }
 
-  private func end(
+  /// Schedules a hook's result. A nil status means that the grace period ran out.
+  private func scheduleHookEnd(
     _ kind: HookKind, _ status: Int32?, _ uid: String, _ spec: Container,
     after time: Milliseconds, _ effects: inout Effects
   ) {
@@ -60,7 +61,7 @@ extension Kubelet {
       component, .runtime(pod: uid, container: spec.name, .hooked(kind, status)), after: time)
   }
 
-  /// Takes in the end of a hook.
+  /// Handles the end of a hook. `status` is its exit code, or nil if it timed out.
   mutating func hooked(
     _ worker: inout PodWorker, _ spec: Container, _ kind: HookKind, _ status: Int32?,
     _ registry: ImageRegistry, _ effects: inout Effects
@@ -89,13 +90,14 @@ extension Kubelet {
           worker, "FailedPreStopHook", "PreStopHook failed", container: spec.name,
           isWarning: true, &effects)
       }
-      let taken = (effects.now - since).count / 1000
-      terminate(worker, spec.name, max(Self.leastGrace, container.grace -| taken), &effects)
+      let elapsedSeconds = (effects.now - since).count / 1000
+      terminate(
+        worker, spec.name, max(Self.leastGrace, container.grace -| elapsedSeconds), &effects)
     default: break
     }
   }
 
-  /// Ends a container that is to stop: its hook first, which counts towards the grace period.
+  /// Stops a container, running its preStop hook first. The hook counts toward the grace period.
   mutating func endContainer(
     _ worker: inout PodWorker, _ name: String, _ grace: Int64, _ registry: ImageRegistry,
     _ effects: inout Effects
@@ -104,7 +106,7 @@ extension Kubelet {
     if grace > 0, let spec = worker.pod.spec.container(name),
       runHook(.preStop, &worker, spec, registry, &effects)
     {
-      return end(.preStop, nil, worker.uid, spec, after: .seconds(grace), &effects)
+      return scheduleHookEnd(.preStop, nil, worker.uid, spec, after: .seconds(grace), &effects)
     }
     terminate(worker, name, grace, &effects)
   }

@@ -5,7 +5,7 @@ extension Kubelet {
   mutating func tellOfSchedulability(_ node: Object<Node>, _ effects: inout Effects) {
     guard node.spec.unschedulable != reports.wasUnschedulable else { return }
     reports.wasUnschedulable = node.spec.unschedulable
-    tell(node.spec.unschedulable ? "NodeNotSchedulable" : "NodeSchedulable", node, &effects)
+    recordEvent(node.spec.unschedulable ? "NodeNotSchedulable" : "NodeSchedulable", node, &effects)
   }
 
   mutating func tellOfConditions(
@@ -15,15 +15,16 @@ extension Kubelet {
       guard let before = old.first(where: { $0.type == condition.type }),
         before.status != condition.status
       else { continue }
-      let holds = condition.status == "True"
+      let isTrue = condition.status == "True"
       switch condition.type {
       case "MemoryPressure":
-        tell(holds ? "NodeHasInsufficientMemory" : "NodeHasSufficientMemory", node, &effects)
+        recordEvent(
+          isTrue ? "NodeHasInsufficientMemory" : "NodeHasSufficientMemory", node, &effects)
       case "DiskPressure":
-        tell(holds ? "NodeHasDiskPressure" : "NodeHasNoDiskPressure", node, &effects)
+        recordEvent(isTrue ? "NodeHasDiskPressure" : "NodeHasNoDiskPressure", node, &effects)
       case "PIDPressure":
-        tell(holds ? "NodeHasInsufficientPID" : "NodeHasSufficientPID", node, &effects)
-      case "Ready": tell(holds ? "NodeReady" : "NodeNotReady", node, &effects)
+        recordEvent(isTrue ? "NodeHasInsufficientPID" : "NodeHasSufficientPID", node, &effects)
+      case "Ready": recordEvent(isTrue ? "NodeReady" : "NodeNotReady", node, &effects)
       default: break
       }
     }
@@ -32,19 +33,21 @@ extension Kubelet {
   /// Records the node events of a kubelet's startup.
   mutating func tellOfStart(_ effects: inout Effects) {
     guard let node = reports.machine else { return }
-    tell("Starting", "Starting kubelet.", node, &effects)
-    tell(
+    recordEvent("Starting", "Starting kubelet.", node, &effects)
+    recordEvent(
       "NodeAllocatableEnforced", "Updated Node Allocatable limit across pods", node, &effects)
     for reason in ["NodeHasSufficientMemory", "NodeHasNoDiskPressure", "NodeHasSufficientPID"] {
-      tell(reason, node, &effects)
+      recordEvent(reason, node, &effects)
     }
   }
 
-  private mutating func tell(_ reason: String, _ node: Object<Node>, _ effects: inout Effects) {
-    tell(reason, "Node \(node.name) status is now: \(reason)", node, &effects)
+  private mutating func recordEvent(
+    _ reason: String, _ node: Object<Node>, _ effects: inout Effects
+  ) {
+    recordEvent(reason, "Node \(node.name) status is now: \(reason)", node, &effects)
   }
 
-  private mutating func tell(
+  private mutating func recordEvent(
     _ reason: String, _ message: String, _ node: Object<Node>, _ effects: inout Effects
   ) {
     recorder.record(

@@ -3,19 +3,20 @@ import Simulation
 import Tree
 
 extension Kubelet {
-  /// `nodeStatusReportFrequency`.
+  /// `nodeStatusReportFrequency`: the longest time between reports of an unchanged status.
   static let reportTime = Milliseconds.seconds(300)
   /// How often the image manager asks the runtime for its images.
-  private static let imageTime = Milliseconds.seconds(30)
+  private static let imageListPeriod = Milliseconds.seconds(30)
   /// `nodeStatusMaxImages`.
-  private static let mostImages = 50
+  private static let maximumImages = 50
 
-  /// Every ten seconds: tells of the node where it is not as the API server has it, else every five minutes.
+  /// Runs every 10 seconds. Posts the node status if it may have changed, and otherwise every 5
+  /// minutes.
   mutating func syncNodeStatus(_ registry: ImageRegistry, _ effects: inout Effects) {
     if pressure.isWatched { effects.change(.observe(node: node)) }
     if !orphans.isEmpty { removeOrphans(&effects) }
     if !statics.isEmpty { showMissingMirrors(isRetry: true, &effects) }
-    if effects.now - reports.imagesAt >= Self.imageTime { listImages(registry, effects.now) }
+    if effects.now - reports.imagesAt >= Self.imageListPeriod { listImages(registry, effects.now) }
     guard reports.isStale || effects.now >= reports.due else { return }
     postNodeStatus(background: true, &effects)
   }
@@ -44,7 +45,7 @@ extension Kubelet {
         ? (left.names.last ?? "").precedes(right.names.last ?? "")
         : left.sizeBytes > right.sizeBytes
     }
-    return Array(sorted.prefix(Self.mostImages))
+    return Array(sorted.prefix(Self.maximumImages))
   }
 
   /// Posts the status fields that differ from the API server's copy, and the heartbeat time.
@@ -82,19 +83,20 @@ extension Kubelet {
     reports.due = effects.now + Self.reportTime + (isDue ? .zero : spread(effects.now))
   }
 
-  /// The node status to report: the machine's own values, extended resources as others wrote them, and the images.
+  /// Returns the node status to report: the machine's real values, the extended resources that
+  /// others wrote, and the images.
   func status(of node: Object<Node>, _ machine: Object<Node>, _ now: Instant) -> NodeStatus {
     var status = node.status
-    let own = machine.status
-    status.addresses = own.addresses
-    status.daemonEndpoints = own.daemonEndpoints
-    status.nodeInfo = own.nodeInfo
+    let actual = machine.status
+    status.addresses = actual.addresses
+    status.daemonEndpoints = actual.daemonEndpoints
+    status.nodeInfo = actual.nodeInfo
     status.images = reports.images
-    for (name, amount) in own.capacity {
+    for (name, amount) in actual.capacity {
       status.capacity[name] = amount
-      status.allocatable[name] = own.allocatable[name]
+      status.allocatable[name] = actual.allocatable[name]
     }
-    for (name, amount) in status.capacity where own.capacity[name] == nil {
+    for (name, amount) in status.capacity where actual.capacity[name] == nil {
       status.allocatable[name] = amount
     }
     for (name, _) in node.status.allocatable
@@ -115,8 +117,9 @@ extension Kubelet {
     return status
   }
 
-  /// After a change the next report comes up to half of its time earlier or later, so that nodes that changed at once do
-  /// not report at once (`calculateDelay`); each by its name.
+  /// Returns a jitter of up to half the report period in either direction, so that nodes that
+  /// changed together do not report together (`calculateDelay`). It is derived from the node's name
+  /// and the time.
   func spread(_ now: Instant) -> Milliseconds {
     var hash = TextHash()
     hash.mix(node)

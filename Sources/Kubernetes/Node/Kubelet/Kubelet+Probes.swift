@@ -4,7 +4,8 @@ import Simulation
 import Tree
 
 extension Kubelet {
-  /// Sets the first check of each probe; until a probe has answered once, the pod is not settled.
+  /// Schedules the first check of each probe. The world is not settled until each probe has
+  /// produced a result.
   func startProbes(_ worker: inout PodWorker, _ spec: Container, _ effects: inout Effects) {
     for kind in [ProbeKind.startup, .liveness, .readiness] {
       guard let probe = spec.probe(kind) else { continue }
@@ -23,7 +24,8 @@ extension Kubelet {
       background: background)
   }
 
-  /// One check, and the next one's date.
+  /// Handles a probe's timer. Starts an exec probe, or schedules the next check if the probe cannot
+  /// run yet.
   mutating func probe(
     _ worker: inout PodWorker, _ spec: Container, _ kind: ProbeKind, _ registry: ImageRegistry,
     _ effects: inout Effects
@@ -34,11 +36,11 @@ extension Kubelet {
     let isHeldBack = kind != .startup && spec.startupProbe != nil && !container.hasStarted
     if !isHeldBack, !(kind == .startup && container.hasStarted) {
       if let command = probe.exec?.command {
-        // The next check is set when this one has ended.
+        // The next check is scheduled when this one finishes.
         return runProbe(
           command, within: max(1, probe.timeoutSeconds), worker.uid, spec, kind, &effects)
       }
-      // Network probes are answered by the world (`World+Probes.swift`), unless their port is unknown.
+      // `Prober` runs network probes, so one only gets here if its named port does not exist.
       if case .string(let name)? = probe.port {
         let error = "strconv.Atoi: parsing \(quoted(name)): invalid syntax"
         return discard(error, &worker, spec, kind, probe, &effects)
@@ -67,7 +69,8 @@ extension Kubelet {
   ) {
     let hasStarted = worker[container: spec.name]?.hasStarted ?? false
     let isAwaited = isHeldBack || (kind == .startup && !hasStarted)
-    // Probes go by a ticker: the time that one takes does not move the next (pkg/kubelet/prober/worker.go).
+    // Probes run on a ticker, so the duration of one check does not delay the next
+    // (pkg/kubelet/prober/worker.go).
     let period = max(1, Int64(probe.periodSeconds)) * 1_000_000
     let due = worker[container: spec.name]?.probes[kind].due ?? effects.now
     let delay = period - (effects.now.microseconds - due.microseconds) % period
@@ -77,7 +80,7 @@ extension Kubelet {
       afterMicroseconds: delay, background: !isAwaited || isErrored)
   }
 
-  /// Runs a command inside of the container; `probed` takes its end.
+  /// Starts an exec probe's command in the container. `probed` handles the result.
   private func runProbe(
     _ command: [String], within seconds: Int32, _ uid: String, _ spec: Container, _ kind: ProbeKind,
     _ effects: inout Effects
@@ -93,6 +96,7 @@ extension Kubelet {
     effects.spawn(process)
   }
 
+  /// Handles a probe's result. `status` is 0 for success.
   mutating func probed(
     _ worker: inout PodWorker, _ spec: Container, _ kind: ProbeKind, _ status: Int32,
     lacksProgram: Bool, _ output: String,
@@ -110,7 +114,7 @@ extension Kubelet {
         "rpc error: code = Unknown desc = failed to exec in container: failed to start exec \(quoted(worker.sandboxID)): OCI runtime exec failed: exec failed: unable to start container process: exec: \(quoted(program)): \(cause): unknown"
       return discard(error, &worker, spec, kind, probe, &effects)
     }
-    if conclude(
+    if recordResult(
       &worker, spec, kind, probe, status == 0 ? nil : text, status: status, registry, &effects)
     {
       return
@@ -118,8 +122,8 @@ extension Kubelet {
     scheduleNext(&worker, spec, kind, probe, isHeldBack: false, &effects)
   }
 
-  /// Counts a check; gives back whether the container is being killed for it.
-  private mutating func conclude(
+  /// Records a probe's result. Returns true if the container is being killed because of it.
+  private mutating func recordResult(
     _ worker: inout PodWorker, _ spec: Container, _ kind: ProbeKind, _ probe: Probe,
     _ failure: String?, status: Int32,
     _ registry: ImageRegistry, _ effects: inout Effects
@@ -139,7 +143,7 @@ extension Kubelet {
       container.probes[kind].failures = 0
     }
     let wasReady: Bool = container.isReady
-    judge(kind, probe, &container)
+    applyThresholds(kind, probe, &container)
     worker[container: spec.name] = container
     if kind == .startup, container.hasStarted { finishStartup(&worker, spec, &effects) }
     let hasFailed = container.probes[kind].failures >= probe.failureThreshold
@@ -159,22 +163,25 @@ extension Kubelet {
     return false
   }
 
-  private func judge(_ kind: ProbeKind, _ probe: Probe, _ container: inout ContainerWorker) {
-    let isGood = container.probes[kind].successes >= probe.successThreshold
-    let isBad = container.probes[kind].failures >= probe.failureThreshold
+  private func applyThresholds(
+    _ kind: ProbeKind, _ probe: Probe, _ container: inout ContainerWorker
+  ) {
+    let hasPassed = container.probes[kind].successes >= probe.successThreshold
+    let hasFailed = container.probes[kind].failures >= probe.failureThreshold
     switch kind {
-    case .startup: if isGood { container.hasStarted = true }
+    case .startup: if hasPassed { container.hasStarted = true }
     case .readiness:
-      if isGood { container.isReady = true }
-      if isBad { container.isReady = false }
+      if hasPassed { container.isReady = true }
+      if hasFailed { container.isReady = false }
     case .liveness: break
     }
   }
 
-  /// The readiness probe decides from now on, and runs as soon as its initial delay allows.
+  /// Hands over from the startup probe to the readiness probe, which runs as soon as its initial
+  /// delay allows.
   private func finishStartup(_ worker: inout PodWorker, _ spec: Container, _ effects: inout Effects)
   {
-    // The containers behind a sidecar have waited for this.
+    // The containers after a sidecar wait for it to start.
     if spec.restartPolicy == "Always" { scheduleSync(&worker, &effects) }
     guard let probe = spec.readinessProbe else {
       worker[container: spec.name]?.isReady = true
@@ -195,6 +202,7 @@ extension Container {
     }
   }
 
+  /// Resolves a port number or name. Returns nil for an unknown name.
   func number(_ port: IntOrString) -> Int32? {
     switch port {
     case .int(let number): Int32(number)

@@ -1,21 +1,22 @@
 import Resources
 import Simulation
 
-// How a kubelet learns of its node, and makes it where there is none.
+// How a kubelet reads, watches and registers its Node.
 extension Kubelet {
-  /// Asks to be told of its node, from a version of it on or with what there is.
+  /// Watches the Node from a resource version, or from its current state if `version` is empty.
   func watchNode(from version: String = "", _ effects: inout Effects) {
     watch(Catalog.nodes, "metadata.name=" + node, from: version, &effects)
   }
 
-  /// Asks how its node is after a time in which it was not told.
+  /// Gets the Node after a restart or after its watch has ended.
   func askForNode(_ effects: inout Effects) {
     var request = Request(.get, Catalog.nodes, name: node)
     request.user = user
     effects.send(request, .node)
   }
 
-  /// The answer: what differs is put right at once; a kubelet that starts registers a node that is gone.
+  /// Handles the response to `askForNode`. Restarts the watch and corrects the Node's status. A
+  /// restarted kubelet registers the Node again if it is gone.
   mutating func found(_ response: Response, _ effects: inout Effects) {
     let node = response.record as? Object<Node>
     reports.take(node)

@@ -22,7 +22,7 @@ extension Kubelet {
     return entry.shown != nil
   }
 
-  /// Writes the status when it differs from what was last written.
+  /// Writes the pod's status if it differs from the last one sent.
   func report(_ worker: inout PodWorker, isForced: Bool = false, _ effects: inout Effects) {
     guard canReport(worker) else { return }
     let shared = Shared(wrappedValue: status(of: worker, now: effects.now))
@@ -42,8 +42,8 @@ extension Kubelet {
     effects.send(request, .report)
   }
 
-  /// Notes whether someone else has changed a status that the kubelet owns, as the node controller does after
-  /// missed heartbeats (`needsReconcile` in pkg/kubelet/status).
+  /// Checks whether another component has changed a status that the kubelet owns, as the node
+  /// controller does after missed heartbeats (`needsReconcile` in pkg/kubelet/status).
   mutating func compareStatus(of worker: inout PodWorker, with stored: Object<Pod>) {
     guard let sent = worker.sent else { return }
     worker.hasStaleStatus =
@@ -52,7 +52,7 @@ extension Kubelet {
     if worker.hasStaleStatus { connection.hasStaleStatus = true }
   }
 
-  /// Rewrites those statuses, every ten seconds (`syncBatch`).
+  /// Rewrites the statuses that `compareStatus` found stale. Runs every 10 seconds (`syncBatch`).
   mutating func reconcileStatuses(_ effects: inout Effects) {
     guard connection.hasStaleStatus else { return }
     connection.hasStaleStatus = false
@@ -61,7 +61,7 @@ extension Kubelet {
     }
   }
 
-  /// Everything has ended: the API server may forget the pod.
+  /// Deletes the pod from the API server after all of its containers have ended.
   mutating func confirmDeletion(_ worker: PodWorker, _ effects: inout Effects) {
     var request = Request(
       .delete, Catalog.pods, namespace: worker.pod.namespace, name: worker.pod.name)

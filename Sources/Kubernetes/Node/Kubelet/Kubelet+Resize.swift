@@ -18,16 +18,20 @@ struct PodResize: Sendable {
 }
 
 extension PodWorker {
-  /// Takes a newer version of the pod, but holds back changed resources until they are allocated.
+  /// Stores a newer version of the pod, but holds back changed resources until they are allocated.
   mutating func take(_ new: Object<Pod>) {
     guard new.mayBeResized, resize != nil || new.metadata.generation != pod.metadata.generation
-    else { return pod = new }
+    else {
+      pod = new
+      return
+    }
     var body = new.body
     body.spec = new.spec.withResources(of: pod.spec)
     guard body.spec != new.spec else {
       resize?.wrappedValue.desired = nil
       if resize?.wrappedValue.pending != nil { resize?.wrappedValue.pending = nil }
-      return pod = new
+      pod = new
+      return
     }
     if resize == nil { resize = Shared(wrappedValue: PodResize()) }
     resize?.wrappedValue.desired = new
@@ -111,7 +115,7 @@ extension Kubelet {
     return needsRestart
   }
 
-  /// After pkg/kubelet/events/resize.go.
+  /// Records a resize event in the format of pkg/kubelet/events/resize.go.
   private mutating func resizeEvent(
     _ worker: PodWorker, _ step: String, _ pod: Object<Pod>, error: String? = nil,
     _ effects: inout Effects

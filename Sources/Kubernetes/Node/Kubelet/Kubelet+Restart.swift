@@ -2,26 +2,28 @@ import Resources
 import Simulation
 import Tree
 
-// A kubelet that was down: the runtime's containers went on without it, and what it had in hand is lost with the process.
+// Kubelet restarts and node reboots. Containers keep running while the kubelet is down, but its
+// in-memory state is lost.
 extension Kubelet {
-  /// Begins once more: says that it is there, and looks at every pod as the runtime and the API server have it now.
+  /// Restarts the kubelet, which announces itself and reconciles every pod with the runtime and the
+  /// API server.
   mutating func startAgain(_ effects: inout Effects) {
     reads = [:]
     connection = KubeletConnection(hasStarted: true)
     for uid in workers.values.map(\.uid).sorted(by: { $0.precedes($1) }) {
-      withWorker(uid) { $0.takeUp(&$1, &effects) }
+      withWorker(uid) { $0.recover(&$1, &effects) }
     }
     tellOfStart(&effects)
-    // The list brings the pods of the API server; those of its own files need none.
+    // The list returns the API server's pods. Static pods come from their manifests.
     listPods(&effects)
     readManifests(&effects)
-    // The lease's controller renews as soon as it runs, and then every ten seconds.
+    // The Lease is renewed at startup and then every 10 seconds.
     renewLease(&effects)
     connection.isRegistering = true
     askForNode(&effects)
   }
 
-  private mutating func takeUp(_ worker: inout PodWorker, _ effects: inout Effects) {
+  private mutating func recover(_ worker: inout PodWorker, _ effects: inout Effects) {
     worker.isSyncDue = false
     worker.deadline = nil
     worker.configuration.outstanding = 0
@@ -30,9 +32,9 @@ extension Kubelet {
       releaseAddress(worker.address)
       worker.address = ""
     }
-    for place in worker.initContainers.indices { worker.initContainers[place].takeUp() }
-    for place in worker.containers.indices { worker.containers[place].takeUp() }
-    for place in worker.ephemeralContainers.indices { worker.ephemeralContainers[place].takeUp() }
+    for index in worker.initContainers.indices { worker.initContainers[index].recover() }
+    for index in worker.containers.indices { worker.containers[index].recover() }
+    for index in worker.ephemeralContainers.indices { worker.ephemeralContainers[index].recover() }
     for spec in worker.pod.spec.initContainers + worker.pod.spec.containers
     where worker[container: spec.name]?.isRunning == true {
       startProbesAgain(&worker, spec, &effects)
@@ -40,8 +42,8 @@ extension Kubelet {
     if statics[worker.uid] != nil || worker.isGone { scheduleSync(&worker, &effects) }
   }
 
-  /// Probes that a restart broke off go on after a random part of their period (`worker.run` in pkg/kubelet/prober), so
-  /// that not all of a node's run at once.
+  /// Resumes probes after a random fraction of their period, so that a node's probes do not all run
+  /// at once (`worker.run` in pkg/kubelet/prober).
   private mutating func startProbesAgain(
     _ worker: inout PodWorker, _ spec: Container, _ effects: inout Effects
   ) {
@@ -53,7 +55,8 @@ extension Kubelet {
     }
   }
 
-  /// The machine goes down: containers end unobserved, and pods that will run again need a new sandbox.
+  /// Handles a power loss. The containers end without a known exit code, and pods that will run
+  /// again need a new sandbox.
   package mutating func losePower(_ effects: inout Effects) {
     reports.reboot(id: random.uuid())
     for uid in workers.values.map(\.uid).sorted(by: { $0.precedes($1) }) {
@@ -76,7 +79,8 @@ extension Kubelet {
     }
   }
 
-  /// The end of a container that nobody waited for: its kubelet finds it when it is back.
+  /// Records a container's exit while the kubelet is down, so that the kubelet finds it after it
+  /// restarts.
   mutating func miss(_ wake: TimerReason, _ effects: inout Effects) {
     guard case .runtime(let uid, let name, .exited(let exit)) = wake else { return }
     withWorker(uid) { kubelet, worker in
@@ -88,7 +92,7 @@ extension Kubelet {
 extension ContainerWorker {
   /// Resets the container to the state that a restarted kubelet finds in the runtime: pending operations were cancelled
   /// with the old connection, and the back-off was lost with the old process.
-  fileprivate mutating func takeUp() {
+  fileprivate mutating func recover() {
     hook = nil
     notBefore = nil
     backOff = 0
@@ -96,7 +100,7 @@ extension ContainerWorker {
     probes = Probes()
     switch phase {
     case .pulling, .starting: phase = .waiting
-    // The termination starts over, with all of its grace period.
+    // Termination starts over with the full grace period.
     case .stopping(let since): phase = .running(since: startedAt ?? since)
     default: break
     }

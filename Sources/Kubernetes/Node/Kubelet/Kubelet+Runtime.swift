@@ -3,7 +3,8 @@ import Resources
 import Simulation
 
 extension Kubelet {
-  /// Takes in what the container runtime has finished.
+  /// Handles a step that the container runtime has finished. An empty `name` means that the sandbox
+  /// is ready.
   mutating func runtime(
     _ worker: inout PodWorker, _ name: String, _ step: RuntimeStep, _ registry: ImageRegistry,
     _ effects: inout Effects
@@ -47,7 +48,7 @@ extension Kubelet {
     start(&worker, spec, spot, launch, failing: nil, registry, &effects)
   }
 
-  /// Takes the node's answer for the container that `lastLaunch` describes.
+  /// Handles the result of `ContainerChange.create` for the container that `lastLaunch` describes.
   package mutating func created(
     _ worker: inout PodWorker, _ name: String, _ problem: CreationProblem?,
     _ registry: ImageRegistry, _ effects: inout Effects
@@ -56,8 +57,8 @@ extension Kubelet {
     let spec = worker.spec(of: spot)
     switch problem {
     case .configuration(let text)?:
-      postpone(&worker, spot, "CreateContainerConfigError", text, &effects)
-    case .creation(let text)?: postpone(&worker, spot, "CreateContainerError", text, &effects)
+      postpone(&worker, spot, .createContainerConfigError, text, &effects)
+    case .creation(let text)?: postpone(&worker, spot, .createContainerError, text, &effects)
     case .start(let text, _)?: start(&worker, spec, spot, launch, failing: text, registry, &effects)
     case nil: start(&worker, spec, spot, launch, failing: nil, registry, &effects)
     }
@@ -95,7 +96,7 @@ extension Kubelet {
     } else {
       run(launch.scriptFailure ?? launch.line, worker.uid, spec, &effects)
     }
-    // Until the hook has ended, the container is not told of as running.
+    // The container is not reported as running until its postStart hook has finished.
     if runHook(.postStart, &worker, spec, registry, &effects) { return }
     startProbes(&worker, spec, &effects)
     sync(&worker, registry, &effects)
@@ -114,7 +115,7 @@ extension Kubelet {
     end.containerID = worker[spot].containerID
     worker[spot].phase = .ended
     worker[spot].termination = end
-    worker[spot].reason = ""
+    worker[spot].waitingReason = nil
     worker[spot].message = ""
     if !worker.configuration.items.isEmpty { worker.configuration.isFresh = false }
     let container = worker[spot]
@@ -150,14 +151,14 @@ extension Kubelet {
     guard var container = worker[container: name], container.isAlive else { return false }
     var end = ContainerTerminated()
     end.exitCode = exit.status
-    end.reason = exit.isOutOfMemory ? "OOMKilled" : exit.status == 0 ? "Completed" : "Error"
+    end.reason = Self.terminationReason(of: exit)
     end.message = exit.terminationMessage
     end.startedAt = container.startedAt.map { Time($0) }
     end.finishedAt = Time(effects.now)
     end.containerID = container.containerID
-    let ran = effects.now - (container.startedAt ?? effects.now)
-    // Ten minutes without a crash and the count starts anew.
-    if ran > .seconds(600) { container.backOff = 0 }
+    let runTime = effects.now - (container.startedAt ?? effects.now)
+    // Ten minutes without a crash reset the back-off.
+    if runTime > .seconds(600) { container.backOff = 0 }
     container.phase = .ended
     container.termination = end
     container.isReady = false
@@ -177,9 +178,15 @@ extension Kubelet {
     return true
   }
 
+  private static func terminationReason(of exit: ContainerExit) -> String {
+    if exit.isOutOfMemory { return "OOMKilled" }
+    return exit.status == 0 ? "Completed" : "Error"
+  }
+
   // MARK: Stopping
 
-  /// Ends a pod: first politely, then by force when its grace period is over.
+  /// Terminates a pod's containers. Once none is running, reports the final status and confirms the
+  /// deletion.
   mutating func stop(_ worker: inout PodWorker, _ registry: ImageRegistry, _ effects: inout Effects)
   {
     if worker.isQuiet {
@@ -226,7 +233,8 @@ extension Kubelet {
     if worker.isQuiet { scheduleSync(&worker, &effects) }
   }
 
-  /// Sends SIGTERM, and SIGKILL after the grace period. As process 1, a shell or a sleep ignores the first.
+  /// Sends SIGTERM, then SIGKILL after the grace period. A shell or `sleep` that runs as PID 1
+  /// ignores SIGTERM.
   func terminate(
     _ worker: PodWorker, _ name: String, _ grace: Int64, _ effects: inout Effects
   ) {

@@ -3,7 +3,7 @@ import Messages
 import Resources
 import Simulation
 
-/// Why a pod's volume cannot be used, as its event says it.
+/// Why a pod's volume cannot be used. `message` is the text of the event.
 struct VolumeProblem: Sendable {
   let message: String
   /// True when the attach/detach controller reports it, not the kubelet.
@@ -14,10 +14,10 @@ struct VolumeProblem: Sendable {
   var reason: Reason?
 }
 
-/// What the node has found about a pod that has no sandbox yet.
+/// The results of checking a pod's volumes and sandbox options against its node.
 package struct PodPreparation: Sendable {
   var volumeProblems: [VolumeProblem] = []
-  /// The disks that are attached for it.
+  /// The names of the PersistentVolumes that are attached for the pod.
   var disks: [String] = []
   package var sandboxError: String?
   var limitation: Limitation?
@@ -62,12 +62,12 @@ extension Kubelet {
         &effects)
       return retrySandbox(&worker, after: .seconds(12), &effects)
     }
-    let given = worker.pod.spec.hostNetwork ? address : allocateAddress()
-    worker.address = given
+    let podAddress = worker.pod.spec.hostNetwork ? address : allocateAddress()
+    worker.address = podAddress
     effects.wake(
       component, .runtime(pod: worker.uid, container: "", .started),
       after: Self.sandboxTime + reports.runtimeDelay)
-    // The address is known to the API server only when the sandbox stands.
+    // This status does not include the address, which is reported once the sandbox exists.
     report(&worker, &effects)
   }
 
@@ -113,7 +113,7 @@ extension Kubelet {
       retrySandbox(&worker, after: .seconds(5), &effects)
       return false
     }
-    // Half a second, doubled each time, at most two minutes and two seconds.
+    // The back-off starts at 500 ms and doubles up to 2 minutes and 2 seconds.
     let wait: Int64 = min(122_000, 500 << min(8, worker.configuration.failures))
     worker.configuration.failures += 1
     if !worker.configuration.items.isEmpty { worker.configuration.isFresh = false }

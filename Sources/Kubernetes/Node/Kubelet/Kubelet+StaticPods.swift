@@ -1,35 +1,36 @@
 import Resources
 import Simulation
 
-/// A pod that a kubelet has from a file of its own, and the object by which the API server shows it.
+/// A pod that a kubelet runs from a manifest file, and its mirror pod in the API server.
 package struct StaticPod: Sendable {
-  /// Names the file's content in the mirror's annotations; the kubelet's own name for the pod.
+  /// The annotation that holds the manifest's hash, which the kubelet uses as the pod's UID.
   package static let hash = "kubernetes.io/config.hash"
   package static let source = "kubernetes.io/config.source"
   static let mirror = "kubernetes.io/config.mirror"
 
   package let pod: Object<Pod>
-  /// The mirror pod as the watch last told of it; nil while there is none.
+  /// The mirror pod's metadata from the latest watch event. Nil if there is no mirror pod.
   var shown: Metadata?
 }
 
 extension Object<Pod> {
-  /// The name by which the kubelet and the runtime know the pod: the file's hash for one from a file.
+  /// The UID by which the kubelet and the runtime know the pod. For a mirror pod, this is the
+  /// manifest's hash.
   package var runtimeUID: String { metadata.annotations[StaticPod.mirror] ?? uid }
 }
 
-/// Static pods (`pkg/kubelet/config/file.go`, `pkg/kubelet/pod/mirror_client.go`): they run whether or not there is an
-/// API server, and are restarted as any others.
+/// Static pods (`pkg/kubelet/config/file.go`, `pkg/kubelet/pod/mirror_client.go`), which run and
+/// restart even without an API server.
 extension Kubelet {
   package mutating func add(static pod: Object<Pod>) { statics[pod.uid] = StaticPod(pod: pod) }
 
-  /// The static pods' names, in an order that is the same in every process.
-  private var staticNames: [String] {
+  /// The static pods' UIDs, sorted by pod name for determinism.
+  private var staticUIDs: [String] {
     statics.values.sorted { $0.pod.name.precedes($1.pod.name) }.map(\.pod.uid)
   }
 
   mutating func startStaticPods(_ effects: inout Effects) {
-    for uid in staticNames where workers[uid] == nil {
+    for uid in staticUIDs where workers[uid] == nil {
       // An earlier pod of the same name has to end first.
       guard let pod = statics[uid]?.pod,
         !workers.values.contains(where: { $0.pod.name == pod.name && $0.isGone })
@@ -38,11 +39,11 @@ extension Kubelet {
       worker.startTime = Time(effects.now)
       scheduleSync(&worker, &effects)
       add(worker, uid)
-      showMirror(of: uid, &effects)
+      createMirror(of: uid, &effects)
     }
   }
 
-  /// Looks at its folder anew: what is no longer there ends, what is new begins.
+  /// Stops the static pods whose manifest is gone, and starts the new ones.
   mutating func readManifests(_ effects: inout Effects) {
     let gone = workers.values.map(\.pod).filter {
       $0.metadata.annotations[StaticPod.source] == "file" && statics[$0.uid] == nil
@@ -54,14 +55,15 @@ extension Kubelet {
     }
     removeOrphans(&effects)
     startStaticPods(&effects)
-    // A static pod that comes back while its old containers still end has to wait for them.
-    let isWaiting = staticNames.contains { workers[$0]?.isGone ?? true }
+    // If a static pod returns while its old containers are still stopping, try again later.
+    let isWaiting = staticUIDs.contains { workers[$0]?.isGone ?? true }
     if isWaiting { effects.wake(component, .manifests, after: .seconds(1)) }
   }
 
-  /// Creates the object that stands for a static pod.
-  private mutating func showMirror(of uid: String, isRetry: Bool = false, _ effects: inout Effects)
-  {
+  /// Creates a static pod's mirror pod.
+  private mutating func createMirror(
+    of uid: String, isRetry: Bool = false, _ effects: inout Effects
+  ) {
     guard let pod = statics[uid]?.pod else { return }
     var metadata = pod.metadata
     metadata.uid = ""
@@ -77,8 +79,8 @@ extension Kubelet {
     effects.send(request, .report, background: isRetry)
   }
 
-  /// Asks for the end of mirrors without a file, until the API server has heard it: it may be the one that is restarted
-  /// (`deleteOrphanedMirrorPods`).
+  /// Deletes the mirror pods that have no manifest (`deleteOrphanedMirrorPods`). This repeats until
+  /// it succeeds, because the changed static pod may be the API server itself.
   func removeOrphans(_ effects: inout Effects) {
     for mirror in orphans {
       var request = Request(
@@ -90,21 +92,23 @@ extension Kubelet {
     }
   }
 
-  /// A mirror without a file is gone: that of the new file takes its place.
+  /// Handles the deletion of an orphaned mirror pod, whose name the new mirror pod can now take.
   mutating func forget(orphan pod: Metadata, _ effects: inout Effects) {
     orphans.removeAll { $0.uid == pod.uid }
     showMissingMirrors(&effects)
   }
 
-  /// Creates the mirrors that are not there: the API server may have been away. A node that was deleted gets none.
+  /// Creates the missing mirror pods, for example after an API server outage. Does nothing if the
+  /// Node has been deleted.
   mutating func showMissingMirrors(isRetry: Bool = false, _ effects: inout Effects) {
     guard reports.node != nil else { return }
-    for uid in staticNames where statics[uid]?.shown == nil && workers[uid] != nil {
-      showMirror(of: uid, isRetry: isRetry, &effects)
+    for uid in staticUIDs where statics[uid]?.shown == nil && workers[uid] != nil {
+      createMirror(of: uid, isRetry: isRetry, &effects)
     }
   }
 
-  /// The watch tells of a mirror pod: one that is deleted is made anew, the pod itself runs on.
+  /// Handles a watch event for a mirror pod. A deleted mirror is created again, and the static pod
+  /// keeps running.
   mutating func receiveMirror(
     _ pod: Object<Pod>, _ type: WatchEventType, _ effects: inout Effects
   ) {

@@ -3,7 +3,7 @@ import Simulation
 import Tree
 
 extension Kubelet {
-  /// The status that follows from how far the pod has got.
+  /// Computes a pod's status from its worker.
   func status(of worker: PodWorker, now: Instant) -> PodStatus {
     let pod = worker.pod
     var status = PodStatus()
@@ -26,7 +26,7 @@ extension Kubelet {
     }
     let isInitializing = !isInitialized(worker)
     let spec = pod.body.sharedSpec
-    // Every container of a pod with init containers waits for this reason, unless it has its own.
+    // The default waiting reason, for containers that have no reason of their own.
     let waiting = worker.initContainers.isEmpty ? "ContainerCreating" : "PodInitializing"
     if !worker.initContainers.isEmpty {
       status.initContainerStatuses = statuses(
@@ -37,15 +37,15 @@ extension Kubelet {
       of: worker.containers, spec.wrappedValue.containers, isInit: false,
       waiting: waiting, worker)
     if !worker.ephemeralContainers.isEmpty {
-      // They have no probes, and are never said to be ready.
+      // Ephemeral containers have no probes and are never reported as ready.
       let found = statuses(
         of: worker.ephemeralContainers, spec.wrappedValue.ephemeralContainers, isInit: false,
         waiting: waiting, worker
-      ).map { given -> Value in
-        var given = given
-        given.ready = false
-        given.started = nil
-        return given.tree
+      ).map { ephemeral -> Value in
+        var ephemeral = ephemeral
+        ephemeral.ready = false
+        ephemeral.started = nil
+        return ephemeral.tree
       }
       status.rest["ephemeralContainerStatuses"] = .array(found)
     }
@@ -78,14 +78,15 @@ extension Kubelet {
       status.volumeMounts = pod.texts.wrappedValue.first { $0.name == name }?.mounts ?? .null
       return status
     }
-    // By name, but for init containers (`convertToAPIContainerStatuses` in kubelet_pods.go).
+    // Sort by name, except for init containers (`convertToAPIContainerStatuses` in
+    // kubelet_pods.go).
     if !isInit, found.count > 1 { found.sort { $0.name.precedes($1.name) } }
     return found
   }
 
   func isInitialized(_ worker: PodWorker) -> Bool {
     if worker.initContainers.isEmpty { return true }
-    // A sidecar that ends later does not take that back.
+    // A pod stays initialized even if a sidecar exits later.
     if worker.containers.contains(where: { $0.startedAt != nil || $0.restarts > 0 }) { return true }
     return zip(worker.initContainers, worker.pod.spec.initContainers).allSatisfy {
       container, spec in
@@ -116,7 +117,7 @@ extension Kubelet {
       status.state.running = running
       status.started = container.hasStarted
       status.ready = container.isReady
-    case .ended where container.reason != "CrashLoopBackOff":
+    case .ended where container.waitingReason != .crashLoopBackOff:
       status.state.terminated = container.termination
       if container.termination?.exitCode == 0 {
         status.ready = isInit
@@ -126,12 +127,13 @@ extension Kubelet {
       status.state.waiting = ContainerWaiting(reason: container.reason, message: container.message)
     default:
       status.state.waiting = ContainerWaiting(
-        reason: container.reason.isEmpty ? waiting : container.reason, message: container.message)
+        reason: container.waitingReason?.rawValue ?? waiting, message: container.message)
     }
     return status
   }
 
-  /// A stand-in for the image's digest: the same for the same image everywhere.
+  /// Returns a fake image digest, derived from the image's name so that it is the same on every
+  /// node.
   static func digest(_ reference: String) -> String {
     var hash: UInt64 = 0xCBF2_9CE4_8422_2325
     for byte in ImageName(reference).normalized.utf8 {
@@ -161,14 +163,15 @@ extension Kubelet {
     return isWaiting ? "Pending" : "Running"
   }
 
-  /// `Succeeded` or `Failed` once no container will run again, sidecars aside; nil before.
+  /// Returns `Succeeded` or `Failed` once no container other than a sidecar will run again, and nil
+  /// before that.
   func finalPhase(of worker: PodWorker) -> String? {
     guard worker.containers.indices.allSatisfy({ worker.containers[$0].phase == .ended }) else {
       return nil
     }
     let policy = worker.pod.spec.restartPolicy
     let ended = worker.containers.filter {
-      $0.phase == .ended && $0.reason != "CrashLoopBackOff" && !$0.isRedefined
+      $0.phase == .ended && $0.waitingReason != .crashLoopBackOff && !$0.isRedefined
     }
     if ended.count == worker.containers.count, policy != "Always" || worker.isStopping {
       let hasFailed = ended.contains { $0.termination?.exitCode != 0 }
@@ -208,35 +211,35 @@ extension Kubelet {
       reason = "ContainersNotReady"
       message = "containers with unready status: [\(unready.joined(separator: " "))]"
     }
-    var wanted = Conditions(
+    var conditions = Conditions(
       known: worker.sent?.wrappedValue.conditions ?? worker.pod.status.conditions, time: Time(now))
-    wanted.add(
+    conditions.add(
       "PodReadyToStartContainers", worker.hasSandbox && !isDone && !hasFailed)
     if isInitializing {
-      let left = zip(worker.initContainers, worker.pod.spec.initContainers)
+      let incomplete = zip(worker.initContainers, worker.pod.spec.initContainers)
         .filter { $1.restartPolicy == "Always" ? !$0.hasStarted : $0.termination?.exitCode != 0 }
         .map(\.1.name)
-      wanted.add(
+      conditions.add(
         "Initialized", false, "ContainersNotInitialized",
-        "containers with incomplete status: [\(left.joined(separator: " "))]")
+        "containers with incomplete status: [\(incomplete.joined(separator: " "))]")
     } else {
-      wanted.add("Initialized", true, isDone ? "PodCompleted" : "")
+      conditions.add("Initialized", true, isDone ? "PodCompleted" : "")
     }
     let gates = isReady && worker.options.hasReadinessGates ? worker.pod.closedGates : []
     if gates.isEmpty {
-      wanted.add("Ready", isReady, reason, message)
+      conditions.add("Ready", isReady, reason, message)
     } else {
-      wanted.add("Ready", false, "ReadinessGatesNotReady", gates.joined(separator: ", "))
+      conditions.add("Ready", false, "ReadinessGatesNotReady", gates.joined(separator: ", "))
     }
-    wanted.add("ContainersReady", isReady, reason, message)
-    wanted.keepOthers(of: worker.pod.status.conditions)
-    // No scheduler has seen a pod that names its node itself.
-    if wanted.all.place(of: "PodScheduled") == nil { wanted.add("PodScheduled", true) }
-    status.conditions = wanted.all
+    conditions.add("ContainersReady", isReady, reason, message)
+    conditions.keepOthers(of: worker.pod.status.conditions)
+    // A pod that set its own `nodeName` never passed through the scheduler.
+    if conditions.all.index(ofType: "PodScheduled") == nil { conditions.add("PodScheduled", true) }
+    status.conditions = conditions.all
   }
 }
 
-/// A pod's conditions as they are made anew, beside those that were reported last.
+/// Builds a pod's new conditions, keeping the transition times of the previously reported ones.
 private struct Conditions {
   private(set) var all: [PodCondition] = []
   private let known: [PodCondition]
@@ -248,9 +251,10 @@ private struct Conditions {
     all.reserveCapacity(5)
   }
 
-  /// Adds a condition, filled in place and compared by index: conditions are large, and every pod has five.
-  mutating func add(_ type: String, _ holds: Bool, _ reason: String = "", _ message: String = "") {
-    let status = holds ? "True" : "False"
+  /// Adds a condition. It is filled in place to avoid a copy, because conditions are large and
+  /// every pod has five.
+  mutating func add(_ type: String, _ isTrue: Bool, _ reason: String = "", _ message: String = "") {
+    let status = isTrue ? "True" : "False"
     all.append(PodCondition())
     let last = all.count - 1
     all[last].type = type
@@ -260,23 +264,23 @@ private struct Conditions {
     all[last].lastTransitionTime = transition(of: type, to: status)
   }
 
-  /// The time of transition moves only when the status does.
+  /// The transition time changes only when the status does.
   private func transition(of type: String, to status: String) -> Time? {
-    guard let place = known.place(of: type), known[place].status == status else { return time }
-    return known[place].lastTransitionTime
+    guard let index = known.index(ofType: type), known[index].status == status else { return time }
+    return known[index].lastTransitionTime
   }
 
-  /// Conditions that others write stay as they are.
+  /// Keeps the conditions that other components own.
   mutating func keepOthers(of others: [PodCondition]) {
-    for place in others.indices where all.place(of: others[place].type) == nil {
-      all.append(others[place])
+    for index in others.indices where all.index(ofType: others[index].type) == nil {
+      all.append(others[index])
     }
   }
 }
 
 extension [PodCondition] {
-  fileprivate func place(of type: String) -> Int? {
-    for place in indices where self[place].type == type { return place }
+  fileprivate func index(ofType type: String) -> Int? {
+    for index in indices where self[index].type == type { return index }
     return nil
   }
 }

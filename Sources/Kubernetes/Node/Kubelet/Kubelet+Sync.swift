@@ -9,7 +9,7 @@ extension Kubelet {
   private static let startTime = Milliseconds(80)
   /// How often the kubelet asks the runtime what has changed (PLEG).
   static let relistTime = Milliseconds(500)
-  /// Bytes a second that a registry gives.
+  /// The download speed from a registry, in bytes per second.
   private static let pullRate: Int64 = 40_000_000
 
   /// Brings one pod a step closer to its desired state.
@@ -39,7 +39,8 @@ extension Kubelet {
     startEphemeralContainers(&worker, registry, &effects)
     if advanceInitContainers(&worker, registry, &effects) {
       for index in worker.containers.indices {
-        // One after the other: SyncPod waits for each pull, start and hook (kuberuntime_manager.go).
+        // Start containers one at a time, because SyncPod waits for each pull, start and hook
+        // (kuberuntime_manager.go).
         if worker.isBusy { break }
         advance(&worker, index, registry, &effects)
       }
@@ -61,7 +62,8 @@ extension Kubelet {
     endContainer(&worker, sidecar.name, grace, registry, &effects)
   }
 
-  /// Gives back whether all init containers are done (a sidecar is done when it has started).
+  /// Starts the next init container. Returns true if all are done, which for a sidecar means
+  /// started.
   private mutating func advanceInitContainers(
     _ worker: inout PodWorker, _ registry: ImageRegistry, _ effects: inout Effects
   ) -> Bool {
@@ -107,7 +109,7 @@ extension Kubelet {
     attempt(&worker, spot, registry, &effects)
   }
 
-  /// Those that were added for debugging start whatever the others do, and only once.
+  /// Starts new ephemeral containers. They do not wait for other containers, and never restart.
   private mutating func startEphemeralContainers(
     _ worker: inout PodWorker, _ registry: ImageRegistry, _ effects: inout Effects
   ) {
@@ -122,22 +124,22 @@ extension Kubelet {
     }
   }
 
-  /// Pulls and starts a container that waits, unless it is held back.
+  /// Pulls the image and starts a waiting container, unless a back-off delays it.
   private mutating func attempt(
     _ worker: inout PodWorker, _ spot: PodWorker.Spot, _ registry: ImageRegistry,
     _ effects: inout Effects
   ) {
     let spec = worker.spec(of: spot)
     if worker[spot].isHeldBack(at: effects.now) {
-      if worker[spot].reason == "ErrImagePull" { backOffPull(&worker, spec, &effects) }
+      if worker[spot].waitingReason == .errImagePull { backOffPull(&worker, spec, &effects) }
       return
     }
     worker[spot].phase = .waiting
     pullOrStart(&worker, spec, registry, &effects)
   }
 
-  /// Ends a container whose image was exchanged in the pod's spec; the only part of it that may be (`containerChanged` in
-  /// kuberuntime_manager.go).
+  /// Restarts a container whose image has changed in the pod's spec. The image is the only field
+  /// that is compared (`containerChanged` in kuberuntime_manager.go).
   private mutating func replaceIfRedefined(
     _ worker: inout PodWorker, _ spot: PodWorker.Spot, _ registry: ImageRegistry,
     _ effects: inout Effects
@@ -179,8 +181,8 @@ extension Kubelet {
     _ worker: inout PodWorker, _ spec: Container, _ spot: PodWorker.Spot, _ until: Instant,
     _ effects: inout Effects
   ) {
-    guard worker[spot].reason != "CrashLoopBackOff" else { return }
-    worker[spot].reason = "CrashLoopBackOff"
+    guard worker[spot].waitingReason != .crashLoopBackOff else { return }
+    worker[spot].waitingReason = .crashLoopBackOff
     let pod = "\(worker.pod.name)_\(worker.pod.namespace)(\(worker.uid))"
     worker[spot].message =
       "back-off \(GoDuration(seconds: worker[spot].backOff).text) restarting failed container=\(spec.name) pod=\(pod)"
@@ -199,8 +201,8 @@ extension Kubelet {
   ) {
     let texts = worker.texts(of: spec)
     if let problem = texts.invalidity {
-      guard worker[container: spec.name]?.reason != "InvalidImageName" else { return }
-      worker[container: spec.name]?.reason = "InvalidImageName"
+      guard worker[container: spec.name]?.waitingReason != .invalidImageName else { return }
+      worker[container: spec.name]?.waitingReason = .invalidImageName
       worker[container: spec.name]?.message = problem
       event(
         worker, "InspectFailed", problem, container: spec.name, isWarning: true, &effects)
@@ -216,10 +218,10 @@ extension Kubelet {
       return begin(&worker, spec, registry, &effects)
     }
     if spec.imagePullPolicy == "Never" {
-      guard worker[container: spec.name]?.reason != "ErrImageNeverPull" else { return }
+      guard worker[container: spec.name]?.waitingReason != .errImageNeverPull else { return }
       effects.change(.missImage(spec.image))
       let problem = "Container image \(quoted(spec.image)) is not present with pull policy of Never"
-      worker[container: spec.name]?.reason = "ErrImageNeverPull"
+      worker[container: spec.name]?.waitingReason = .errImageNeverPull
       worker[container: spec.name]?.message = problem
       event(worker, "ErrImageNeverPull", problem, container: spec.name, isWarning: true, &effects)
       event(
@@ -240,7 +242,7 @@ extension Kubelet {
       worker, "Pulling", "Pulling image \(quoted(spec.image))", container: spec.name,
       rationale: rationale, &effects)
     let size = registry.find(spec.image)?.size
-    // A registry that has not got the image says so after a second.
+    // In milliseconds. A pull of an image that does not exist fails after one second.
     let isCached = hasImage(spec.image)
     let time = size.map { isCached ? 300 : 400 + $0 * 1000 / Self.pullRate } ?? 1000
     worker[container: spec.name]?.phase = .pulling(since: effects.now)
@@ -274,10 +276,10 @@ extension Kubelet {
   ) {
     guard var container = worker[container: spec.name] else { return }
     let problem = registry.refusal(of: spec.image)
-    // The world, which knows the Docker engines too, decides on the note.
+    // The world decides whether to show this note, because it also knows the Docker hosts' images.
     effects.report(ImageLimitations.unknown(spec.image))
     container.phase = .waiting
-    container.reason = "ErrImagePull"
+    container.waitingReason = .errImagePull
     container.message = problem
     container.imageBackOff = min(300, max(10, container.imageBackOff * 2))
     container.notBefore = effects.now + .seconds(container.imageBackOff)
@@ -294,7 +296,7 @@ extension Kubelet {
     _ worker: inout PodWorker, _ spec: Container, _ effects: inout Effects
   ) {
     guard var container = worker[container: spec.name] else { return }
-    container.reason = "ImagePullBackOff"
+    container.waitingReason = .imagePullBackOff
     container.message =
       "Back-off pulling image \(quoted(spec.image)): ErrImagePull: \(container.message)"
     worker[container: spec.name] = container

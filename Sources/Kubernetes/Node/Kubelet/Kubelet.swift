@@ -4,41 +4,65 @@ import Tree
 
 import struct Wire.IPv4Address
 
-/// The agent of one node: runs the pods that are bound to it and reports how they are.
+/// The agent on one node, which runs the pods that are bound to the node and reports their status.
+/// It is modeled on `pkg/kubelet`.
 ///
-/// After `pkg/kubelet`: it watches pods with its node's name, brings each towards its desired state, and writes their
-/// status. It knows the API server and the container runtime, and nobody else.
+/// A kubelet has no access to `World`. Its inputs are watch events and responses (`receive`) and
+/// timers, including results from the runtime (`wake`). Its outputs are `Effects`: API requests,
+/// timers and `RuntimeEffect`s. It keeps a `PodWorker` for each pod, and `sync` moves one pod a
+/// step toward its desired state.
+///
+/// Invariants:
+/// - A worker is changed only inside `withWorker`, which removes it from `workers` meanwhile. A
+///   loop over `workers` there sees only the other pods.
+/// - Every change to a pod, except a routine probe, increases `podChangeCount`. The world uses that
+///   count to skip work.
+/// - Any request can be lost. `KubeletConnection` records what must be repeated.
+///
+/// The extensions, by topic:
+/// - Starting a pod: `Admission`, `Sandbox` (volumes and network), `Configuration`, and `Sync`
+///   (init containers, pulls and restarts). Start with `Sync`.
+/// - Running containers: `Runtime` (start, exit and stop), `Probes`, `FrameProbes` (network
+///   checks), `Hooks` and `Resize`.
+/// - Pod status: `Status` computes it, and `Reports` writes it.
+/// - Failing a pod: `Eviction`, and PodFailure.swift for deadlines.
+/// - The Node: `Registration`, `NodeStatus` and `NodeEvents`.
+/// - Recovery: `Connection` (API server outages) and `Restart` (kubelet restarts and reboots).
+/// - Static pods and their mirror pods: `StaticPods`.
 package struct Kubelet: Sendable {
   package let node: String
   package let address: String
-  /// The same as pods report it, shared by all of them.
+  /// `address` as a pod status reports it, shared by all pods.
   let hostIPs: [PodAddress]
-  /// The third and fourth byte of the pods' range decide their addresses.
+  /// The network address of the node's /24 pod range.
   package let podNetwork: UInt32
-  /// False while the controller manager gives new nodes no pod range.
+  /// False while the controller manager does not allocate pod ranges to new nodes.
   package var registersPodRange: Bool = true
-  /// The last worker as it was when new: pods of one template begin alike.
+  /// The initial state of the most recently created worker, reused for pods with the same spec.
   private var fresh: PodWorker?
   /// The launch of the container that was started last.
   var lastLaunch: ContainerLaunch?
-  /// Who it is to the API server.
+  /// The kubelet's identity in API requests.
   let user: User
+  /// The last octet of the most recently allocated pod address.
   private var lastHost: UInt32 = 1
   private var hostsInUse = AddressSet()
+  /// The full names of the images on the node.
   package var images: Set<String>
   package private(set) var workers = PodWorkers()
   /// Increases with every change to the pods, except for routine probes.
   private(set) var podChangeCount: Int = 0
-  /// Pending reads of ConfigMaps and Secrets, by ticket: the pod's UID and the index of the reference.
-  var reads: [Int: (uid: String, place: Int)] = [:]
+  /// Pending reads of ConfigMaps and Secrets, by ticket number: the pod's UID and the index of the
+  /// item in its `PodConfiguration`.
+  var reads: [Int: (uid: String, index: Int)] = [:]
   private var tickets = 0
   var recorder: EventRecorder
   var random: Random
-  /// Pods of its own files, by their hash.
+  /// The static pods, by UID, which is the hash of the manifest.
   package var statics: [String: StaticPod] = [:] {
     didSet { podChangeCount += 1 }
   }
-  /// Mirror pods whose file has changed or gone, until the API server has taken them away.
+  /// Mirror pods whose manifest has changed or is gone, until the API server has deleted them.
   var orphans: [Metadata] = []
   var connection = KubeletConnection()
   package var reports = NodeReports()
@@ -59,7 +83,6 @@ package struct Kubelet: Sendable {
   }
 
   var component: Component { .kubelet(node) }
-  /// The pods that it looks after.
   package func worker(_ uid: String) -> PodWorker? { workers[uid] }
   package func hasImage(_ reference: String) -> Bool {
     images.contains(ImageName(reference).normalized)
@@ -67,7 +90,8 @@ package struct Kubelet: Sendable {
 
   // MARK: Addresses
 
-  /// The next free address, as the host-local plugin hands them out: upwards, and round again.
+  /// Allocates the next free pod address in ascending order, wrapping around as the host-local IPAM
+  /// plugin does. Returns an empty string if none is free.
   mutating func allocateAddress() -> String {
     for _ in 0..<253 {
       lastHost = lastHost >= 254 ? 2 : lastHost + 1
@@ -97,7 +121,8 @@ package struct Kubelet: Sendable {
     if !statics.isEmpty { startStaticPods(&effects) }
   }
 
-  /// Asks to be told of its pods, from the version of a list on or with all that there are.
+  /// Watches the node's pods from a resource version, or from their current state if `version` is
+  /// empty.
   func watchPods(from version: String = "", _ effects: inout Effects) {
     watch(Catalog.pods, "spec.nodeName=" + node, from: version, &effects)
   }
@@ -141,13 +166,13 @@ package struct Kubelet: Sendable {
       let isNews = worker.isNews(pod)
       worker.take(pod)
       kubelet.compareStatus(of: &worker, with: pod)
-      kubelet.look(at: &worker, isNews: isNews, &effects)
+      kubelet.handleUpdate(of: &worker, needsSync: isNews, &effects)
     }
     if isKnown || pod.body.isTerminal { return }
     var worker = newWorker(pod)
     worker.startTime = Time(effects.now)
     admit(&worker, &effects)
-    look(at: &worker, isNews: true, &effects)
+    handleUpdate(of: &worker, needsSync: true, &effects)
     add(consume worker, uid)
   }
 
@@ -156,14 +181,15 @@ package struct Kubelet: Sendable {
     workers.add(consume worker, uid)
   }
 
-  /// Does something with a worker, which is out of the list meanwhile: so it is changed in place. False where there is
-  /// none.
-  /// - Parameter isRoutine: true for work that changes only probe counts and readiness, and reports the latter itself.
+  /// Calls `work` with a pod's worker, which is removed from `workers` meanwhile so that it is
+  /// changed in place. Returns false if there is no such worker.
+  /// - Parameter isRoutine: True for work that changes only probe counts and readiness, and that
+  ///   reports a change of readiness itself.
   @discardableResult
   package mutating func withWorker(
     _ uid: String, isRoutine: Bool = false, _ work: (inout Kubelet, inout PodWorker) -> Void
   ) -> Bool {
-    guard let place = workers.place(of: uid), var worker = workers.take(from: place) else {
+    guard let index = workers.place(of: uid), var worker = workers.take(from: index) else {
       return false
     }
     if !isRoutine {
@@ -172,18 +198,18 @@ package struct Kubelet: Sendable {
     }
     work(&self, &worker)
     if worker.isForgotten {
-      workers.forget(uid, place)
+      workers.forget(uid, index)
     } else {
-      workers.put(consume worker, at: place)
+      workers.put(consume worker, at: index)
     }
     return true
   }
 
-  private func look(at worker: inout PodWorker, isNews: Bool, _ effects: inout Effects) {
+  private func handleUpdate(of worker: inout PodWorker, needsSync: Bool, _ effects: inout Effects) {
     if worker.pod.metadata.isBeingDeleted, worker.stoppingSince == nil {
       worker.stoppingSince = effects.now
     }
-    if isNews { scheduleSync(&worker, &effects) }
+    if needsSync { scheduleSync(&worker, &effects) }
   }
 
   private mutating func newWorker(_ pod: Object<Pod>) -> PodWorker {
@@ -195,7 +221,7 @@ package struct Kubelet: Sendable {
     return worker
   }
 
-  /// The API server no longer has the pod: whatever runs of it is stopped.
+  /// Handles the removal of a pod from the API server by stopping anything that still runs.
   mutating func remove(_ worker: inout PodWorker, _ effects: inout Effects) {
     worker.isGone = true
     if worker.isQuiet {
@@ -206,7 +232,7 @@ package struct Kubelet: Sendable {
     }
   }
 
-  /// The pod and all that was its own are no more.
+  /// Discards a pod's worker and releases its address, containers and files.
   mutating func forget(_ worker: inout PodWorker, _ effects: inout Effects) {
     releaseAddress(worker.address)
     worker.isForgotten = true
@@ -233,22 +259,22 @@ package struct Kubelet: Sendable {
 
   mutating func receive(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
     if ticket.number <= 0 { return note(response, ticket, &effects) }
-    guard let (uid, place) = reads.removeValue(forKey: ticket.number) else { return }
+    guard let (uid, index) = reads.removeValue(forKey: ticket.number) else { return }
     withWorker(uid) { kubelet, worker in
-      worker.configuration.take(response, for: place)
+      worker.configuration.take(response, for: index)
       if worker.configuration.isFresh { kubelet.scheduleSync(&worker, &effects) }
     }
   }
 
-  /// Asks for what a pod refers to.
+  /// Requests the ConfigMaps and Secrets that a pod refers to.
   mutating func readConfiguration(_ worker: inout PodWorker, _ effects: inout Effects) {
     guard worker.configuration.outstanding == 0 else { return }
-    for (place, item) in worker.configuration.items.enumerated() {
+    for (index, item) in worker.configuration.items.enumerated() {
       var request = Request(
         .get, item.source.kind, namespace: worker.pod.namespace, name: item.name)
       request.user = user
       tickets += 1
-      reads[tickets] = (worker.uid, place)
+      reads[tickets] = (worker.uid, index)
       effects.send(request, Ticket(tickets))
     }
     worker.configuration.outstanding = worker.configuration.items.count
@@ -276,7 +302,7 @@ package struct Kubelet: Sendable {
     }
   }
 
-  /// A sign of life every ten seconds, in a small object of its own (KEP-589).
+  /// Sends the node's heartbeat, a Lease renewal every 10 seconds (KEP-589).
   mutating func renewLease(_ effects: inout Effects) {
     sendLease(.update, &effects)
     awaitHeartbeat(after: .seconds(10), &effects)
@@ -297,8 +323,9 @@ package struct Kubelet: Sendable {
     effects.send(request, verb == .update ? .lease : Ticket(0), background: true)
   }
 
-  /// Nodes do not come up at one instant, and the real renewals drift apart (client-go's lease controller adds up to 4 %
-  /// to each wait): every node has a place of its own in the ten seconds, as its name has it.
+  /// The delay before the first Lease renewal, derived from the node's name. It spreads the nodes
+  /// over the 10-second period, because real nodes start at different times and their renewals
+  /// drift apart (client-go's lease controller adds up to 4% of jitter).
   private var firstRenewal: Milliseconds {
     var hash = TextHash()
     hash.mix(node)

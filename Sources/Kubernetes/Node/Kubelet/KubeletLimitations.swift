@@ -2,7 +2,7 @@ import Controllers
 import Getopt
 import Messages
 
-/// What the model's nodes do not simulate.
+/// The limitation notes about node features that are not simulated.
 package enum KubeletLimitations {
   package static let tables: [LimitationTable] = [
     volumes, storageDrivers, runtime, fields, flags, reboot, staticPods, orphanedPods,

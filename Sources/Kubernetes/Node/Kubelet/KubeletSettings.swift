@@ -3,7 +3,7 @@ import Simulation
 import Tree
 import Wire
 
-/// The fields of a KubeletConfiguration that the model acts on.
+/// The fields of a KubeletConfiguration that the simulation acts on.
 package struct KubeletSettings: Sendable {
   /// The error with which a kubelet exits.
   package struct Problem: Error {
@@ -64,7 +64,7 @@ package struct KubeletSettings: Sendable {
     for (signal, text) in try Self.pairs("evictionHard", tree) {
       thresholds = (thresholds ?? []) + [try EvictionThreshold(signal, text)]
     }
-    // Zero stands for the default.
+    // Zero selects the default.
     if let text = tree["evictionPressureTransitionPeriod"]?.string,
       let period = try? GoDuration(parsing: text), period.nanoseconds > 0
     {
@@ -117,7 +117,7 @@ package struct KubeletSettings: Sendable {
     }
   }
 
-  /// A flag's text as the value of its field.
+  /// Converts a flag's value to the value of its configuration field.
   private static func value(of key: String, _ text: String) -> Value {
     let items = text.split(separator: ",")
     switch key {

@@ -2,7 +2,7 @@ import Resources
 import Simulation
 
 extension Kubelets {
-  /// Replaces the images of a node, and returns the pods that wait for a new one.
+  /// Replaces a node's images. Returns the pods that were waiting for one of the new images.
   package mutating func setImages(_ images: [String], node: String) -> [(node: String, uid: String)]
   {
     let added: [String] = images.filter { self[node]?.images.contains($0) == false }

@@ -5,56 +5,59 @@ import Tree
 
 /// The kubelets of all nodes, each found by its node's name.
 package struct Kubelets: Sendable {
-  /// Each behind one reference: the first change after a copy of the world copies a page of these.
+  /// Each kubelet is boxed, because the first change after the world is copied duplicates a whole
+  /// page of this array.
   private var all = PagedArray<Shared<Kubelet>>()
-  private var places = PagedDictionary<TextKey, Int>()
+  private var indexByNode = PagedDictionary<TextKey, Int>()
 
   package init() {}
 
-  package subscript(node: String) -> Kubelet? { places[TextKey(node)].map { all[$0].wrappedValue } }
+  package subscript(node: String) -> Kubelet? {
+    indexByNode[TextKey(node)].map { all[$0].wrappedValue }
+  }
   package var names: [String] { all.map(\.wrappedValue.node) }
 
   /// Reads a pod's worker without a copy of its kubelet.
   package func worker(_ uid: String, on node: String) -> PodWorker? {
-    guard let place = places[TextKey(node)] else { return nil }
-    return all[place].wrappedValue.workers[uid]
+    guard let index = indexByNode[TextKey(node)] else { return nil }
+    return all[index].wrappedValue.workers[uid]
   }
 
   package func podChangeCount(on node: String) -> Int {
-    guard let place = places[TextKey(node)] else { return 0 }
-    return all[place].wrappedValue.podChangeCount
+    guard let index = indexByNode[TextKey(node)] else { return 0 }
+    return all[index].wrappedValue.podChangeCount
   }
 
   package mutating func add(_ kubelet: Kubelet) {
-    places[TextKey(kubelet.node)] = all.count
+    indexByNode[TextKey(kubelet.node)] = all.count
     all.append(Shared(wrappedValue: kubelet))
   }
 
   package mutating func receive(
     _ response: Response, _ ticket: Ticket, node: String, _ effects: inout Effects
   ) {
-    guard let place = places[TextKey(node)] else { return }
-    all[place].wrappedValue.receive(response, ticket, &effects)
+    guard let index = indexByNode[TextKey(node)] else { return }
+    all[index].wrappedValue.receive(response, ticket, &effects)
   }
 
   package mutating func receive(_ notice: WatchEvent, node: String, _ effects: inout Effects) {
-    guard let place = places[TextKey(node)] else { return }
-    all[place].wrappedValue.receive(notice, &effects)
+    guard let index = indexByNode[TextKey(node)] else { return }
+    all[index].wrappedValue.receive(notice, &effects)
   }
 
   package mutating func wake(
     _ wake: TimerReason, node: String, _ registry: ImageRegistry, _ effects: inout Effects
   ) {
-    guard let place = places[TextKey(node)] else { return }
-    all[place].wrappedValue.wake(wake, registry, &effects)
+    guard let index = indexByNode[TextKey(node)] else { return }
+    all[index].wrappedValue.wake(wake, registry, &effects)
   }
 
-  /// containerd of a node stops or starts; its containers go on without it.
+  /// Records that a node's containerd has stopped or started. Its containers keep running.
   package mutating func setRuntime(of node: String, isDown: Bool, delay: Milliseconds) {
-    guard let place = places[TextKey(node)] else { return }
-    all[place].wrappedValue.reports.isRuntimeDown = isDown
-    all[place].wrappedValue.reports.runtimeDelay = delay
-    all[place].wrappedValue.reports.isStale = true
+    guard let index = indexByNode[TextKey(node)] else { return }
+    all[index].wrappedValue.reports.isRuntimeDown = isDown
+    all[index].wrappedValue.reports.runtimeDelay = delay
+    all[index].wrappedValue.reports.isStale = true
   }
 
   package mutating func setNetwork(of node: String, isDown: Bool, cniError: String?) {
@@ -66,14 +69,14 @@ package struct Kubelets: Sendable {
   }
 
   package mutating func change(_ node: String, _ work: (inout Kubelet) -> Void) {
-    guard let place = places[TextKey(node)] else { return }
-    work(&all[place].wrappedValue)
+    guard let index = indexByNode[TextKey(node)] else { return }
+    work(&all[index].wrappedValue)
   }
 
   package mutating func changeWorker(_ uid: String, node: String, _ work: (inout PodWorker) -> Void)
   {
-    guard let place = places[TextKey(node)] else { return }
-    all[place].wrappedValue.withWorker(uid) { _, worker in work(&worker) }
+    guard let index = indexByNode[TextKey(node)] else { return }
+    all[index].wrappedValue.withWorker(uid) { _, worker in work(&worker) }
   }
 
   package mutating func changeContainer(
@@ -85,39 +88,40 @@ package struct Kubelets: Sendable {
     }
   }
 
-  /// A kubelet starts as the program that its machine has by now.
+  /// Sets the version that a kubelet reports to that of the binary now installed on its machine.
   package mutating func setRelease(_ release: Release, node: String) {
-    guard let place = places[TextKey(node)],
-      let machine = all[place].wrappedValue.reports.machine,
+    guard let index = indexByNode[TextKey(node)],
+      let machine = all[index].wrappedValue.reports.machine,
       machine.body.status.nodeInfo.kubeletVersion != release.text
     else { return }
-    all[place].wrappedValue.reports.run(release)
+    all[index].wrappedValue.reports.run(release)
   }
 
-  /// The pods that a kubelet's folder holds by now; one that was there before keeps its mirror.
+  /// Replaces a node's static pods. An unchanged pod keeps its mirror, and the other mirrors become
+  /// orphans.
   package mutating func setStatics(_ pods: [Object<Pod>], node: String) {
-    guard let place = places[TextKey(node)] else { return }
-    let old = all[place].wrappedValue.statics
-    all[place].wrappedValue.statics = [:]
+    guard let index = indexByNode[TextKey(node)] else { return }
+    let old = all[index].wrappedValue.statics
+    all[index].wrappedValue.statics = [:]
     for pod in pods {
-      all[place].wrappedValue.statics[pod.uid] = old[pod.uid] ?? StaticPod(pod: pod)
+      all[index].wrappedValue.statics[pod.uid] = old[pod.uid] ?? StaticPod(pod: pod)
     }
-    let kept = all[place].wrappedValue.statics
+    let kept = all[index].wrappedValue.statics
     let gone = old.values.filter { kept[$0.pod.uid] == nil }.compactMap(\.shown)
-    all[place].wrappedValue.orphans += gone.sorted { $0.name.precedes($1.name) }
+    all[index].wrappedValue.orphans += gone.sorted { $0.name.precedes($1.name) }
   }
 
-  /// The sandboxes of a node go, with all that is in them; its kubelet knows of no pod any more.
+  /// Removes all of a node's pods, with their sandboxes and containers.
   package mutating func clear(node: String, _ effects: inout Effects) {
-    guard let place = places[TextKey(node)] else { return }
-    for uid in all[place].wrappedValue.workers.values.map(\.uid) {
-      all[place].wrappedValue.withWorker(uid) { $0.forget(&$1, &effects) }
+    guard let index = indexByNode[TextKey(node)] else { return }
+    for uid in all[index].wrappedValue.workers.values.map(\.uid) {
+      all[index].wrappedValue.withWorker(uid) { $0.forget(&$1, &effects) }
     }
   }
 
   /// Handles a runtime event while the node's kubelet is down.
   package mutating func miss(_ wake: TimerReason, node: String, _ effects: inout Effects) {
-    guard let place = places[TextKey(node)] else { return }
-    all[place].wrappedValue.miss(wake, &effects)
+    guard let index = indexByNode[TextKey(node)] else { return }
+    all[index].wrappedValue.miss(wake, &effects)
   }
 }

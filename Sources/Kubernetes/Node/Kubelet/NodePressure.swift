@@ -36,7 +36,7 @@ package struct EvictionThreshold: Sendable {
   private let quantity: Quantity
   private let isPercentage: Bool
 
-  /// The default for memory. Disks do not fill up in the model, so the other defaults are never met.
+  /// The default for memory. Simulated disks do not fill up, so the other defaults are never met.
   static let defaults: [EvictionThreshold] = [try? EvictionThreshold("memory.available", "100Mi")]
     .compactMap { $0 }
 
@@ -88,7 +88,8 @@ package struct NodePressure: Sendable {
   func apply(to condition: inout NodeCondition) {
     for (resource, _) in shortages where resource.condition.type == condition.type {
       condition.status = "True"
-      (_, condition.reason, condition.message) = resource.condition
+      condition.reason = resource.condition.reason
+      condition.message = resource.condition.message
     }
   }
 

@@ -3,9 +3,10 @@ import Simulation
 
 /// A kubelet's view of its own node, and the time of its next status report (`pkg/kubelet/kubelet_node_status.go`).
 package struct NodeReports: Sendable {
-  /// The node as the API server last told it; nil while there is none.
+  /// The Node as last received from the API server. Nil if it does not exist.
   private(set) var node: Object<Node>?
-  /// The machine as it is: what the kubelet says of it whatever has been written since.
+  /// The machine's real properties, which the kubelet reports whatever others have written to the
+  /// Node. It starts as a copy of the first Node received.
   package private(set) var machine: Object<Node>? {
     didSet { kubeletRelease = Release(machine?.status.nodeInfo.kubeletVersion ?? "") ?? .usual }
   }
@@ -18,10 +19,10 @@ package struct NodeReports: Sendable {
   /// When the runtime was last asked for its images.
   var imagesAt = Instant.zero
   package var images: [NodeImage] = []
-  /// How many the runtime had then; -1 after the images were changed past the kubelet.
+  /// The number of images at that time, or -1 if the images were changed without the kubelet.
   var imageCount = 0
   var wasUnschedulable = false
-  /// The container runtime does not answer.
+  /// True while the container runtime does not respond.
   var isRuntimeDown = false
   /// The runtime has no usable CNI configuration.
   package var isNetworkDown: Bool = false
@@ -30,7 +31,7 @@ package struct NodeReports: Sendable {
   /// The time that a slow runtime adds to each start.
   var runtimeDelay = Milliseconds.zero
 
-  /// The same images, which a machine that is set up alike has.
+  /// New reports with only the image list copied, for another machine with the same images.
   package var ofImages: NodeReports {
     var other = NodeReports()
     other.images = images
@@ -39,7 +40,7 @@ package struct NodeReports: Sendable {
     return other
   }
 
-  /// The program says its own version from now on.
+  /// Changes the version that the kubelet reports.
   mutating func run(_ release: Release) {
     guard let old = machine else { return }
     var body = old.body
@@ -90,17 +91,17 @@ extension NodeCondition {
 }
 
 extension [NodeCondition] {
-  /// Puts a condition in place of the one of its type; the time of its transition stays where the status does.
+  /// Adds or replaces the condition of a type. Its transition time changes only if its status does.
   package mutating func note(_ condition: NodeCondition, at time: Time) {
     var condition = condition
     condition.lastHeartbeatTime = time
     condition.lastTransitionTime = time
-    guard let place = firstIndex(where: { $0.type == condition.type }) else {
+    guard let index = firstIndex(where: { $0.type == condition.type }) else {
       return append(condition)
     }
-    if self[place].status == condition.status {
-      condition.lastTransitionTime = self[place].lastTransitionTime
+    if self[index].status == condition.status {
+      condition.lastTransitionTime = self[index].lastTransitionTime
     }
-    self[place] = condition
+    self[index] = condition
   }
 }

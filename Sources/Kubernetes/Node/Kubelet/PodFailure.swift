@@ -24,7 +24,7 @@ enum PodFailure: Hashable, Sendable {
   }
 }
 
-// Pods that may run for so long only (`pkg/kubelet/active_deadline.go`), or write so much only.
+// Pods that the kubelet fails by itself, and active deadlines (`pkg/kubelet/active_deadline.go`).
 extension Kubelet {
   mutating func fail(
     _ worker: inout PodWorker, for failure: PodFailure, rationale: Rationale? = nil,

@@ -1,21 +1,22 @@
 import Resources
 import Simulation
 
-/// A kubelet's record of one pod: the desired state and the progress towards it.
+/// A kubelet's record of one pod: its desired state and the progress toward it.
 package struct PodWorker: Sendable {
-  /// The newest version that the watch has told of.
+  /// The latest version from the watch. During a resize, it has the allocated resources.
   package var pod: Object<Pod>
   package var containers: [ContainerWorker]
   package var initContainers: [ContainerWorker]
-  /// Those that were added while the pod ran.
+  /// The debugging containers, which can be added while the pod runs.
   package var ephemeralContainers: [ContainerWorker]
-  /// Empty until the sandbox stands.
+  /// The pod's IP address. Empty until the creation of the sandbox starts.
   package var address = ""
   package var hasSandbox = false
   package var startTime: Time?
-  /// When the pod was told to go; nil while it may stay.
+  /// When the pod began to terminate. Nil if it is not terminating.
   package var stoppingSince: Instant?
-  /// The pod has been taken from the API server's list by force, or its end was confirmed.
+  /// True once the pod's object has been removed from the API server, or its static manifest is
+  /// gone.
   package var isGone = false
   /// The status that was last sent.
   package var sent: Shared<PodStatus>?
@@ -29,9 +30,9 @@ package struct PodWorker: Sendable {
   let options: PodOptions
   /// The time of the sync that enforces the pod's deadline; nil when the pod has none.
   var deadline: Instant?
-  /// The kubelet's own reason to end the pod: it is stopped, and stays as one that has failed.
+  /// Why the kubelet itself ended the pod, which then stays in the Failed phase.
   var failure: PodFailure?
-  /// The limit on local storage that the pod is over, in the words of its eviction.
+  /// The eviction message for a local storage limit that the pod exceeds.
   package var storageExcess: String?
   /// True when a sync of the pod is already scheduled.
   package var isSyncDue = false
@@ -56,7 +57,7 @@ package struct PodWorker: Sendable {
     self.pod = pod
   }
 
-  /// The name that its kubelet finds it by.
+  /// The key under which the kubelet stores this worker.
   package var uid: String { pod.uid }
 
   package var isStopping: Bool { stoppingSince != nil }
@@ -67,12 +68,13 @@ package struct PodWorker: Sendable {
   var isBusy: Bool { has(where: \.isBeingStarted) }
 
   /// True when the predicate holds for any regular, init or ephemeral container.
-  func has(where holds: (ContainerWorker) -> Bool) -> Bool {
-    containers.contains(where: holds) || initContainers.contains(where: holds)
-      || ephemeralContainers.contains(where: holds)
+  func has(where predicate: (ContainerWorker) -> Bool) -> Bool {
+    containers.contains(where: predicate) || initContainers.contains(where: predicate)
+      || ephemeralContainers.contains(where: predicate)
   }
 
-  /// Most pods have none but `containers`, which then need no copy.
+  /// Regular, init and ephemeral containers. Most pods have only regular ones, which are returned
+  /// without a copy.
   package var allContainers: [ContainerWorker] {
     initContainers.isEmpty && ephemeralContainers.isEmpty
       ? containers : containers + initContainers + ephemeralContainers
@@ -109,7 +111,7 @@ package struct PodWorker: Sendable {
     }
   }
 
-  /// Where a container stands: in which list, and at which place there.
+  /// A container's position: which of the pod's lists it is in, and its index there.
   struct Spot: Hashable, Sendable {
     let isInit: Bool
     let index: Int
@@ -127,7 +129,7 @@ package struct PodWorker: Sendable {
       .map { Spot(isInit: false, index: $0, isEphemeral: true) }
   }
 
-  /// In place: a copy of a container costs more than what is read or changed of it.
+  /// Accesses a container in place, because a copy costs more than most reads or changes.
   subscript(spot: Spot) -> ContainerWorker {
     @inline(__always) _read {
       if spot.isInit {

@@ -1,43 +1,44 @@
 import Simulation
 import Tree
 
-/// The workers of one kubelet by their pods' UIDs.
+/// The workers of one kubelet, by pod UID.
 package struct PodWorkers: Sendable {
-  private var places = PagedDictionary<TextKey, Int>()
+  private var indexByUID = PagedDictionary<TextKey, Int>()
   private var rows = PagedArray<PodWorker?>()
-  /// Places whose pods are gone.
+  /// The unused indices of `rows`.
   private var free: [Int] = []
 
-  /// In the order of their places, the same in every process.
+  /// The workers in index order, which is deterministic.
   package var values: [PodWorker] { rows.compactMap { $0 } }
 
   package subscript(uid: String) -> PodWorker? { place(of: uid).flatMap { rows[$0] } }
 
-  func place(of uid: String) -> Int? { places[TextKey(uid)] }
+  func place(of uid: String) -> Int? { indexByUID[TextKey(uid)] }
 
-  /// Takes a worker out to be changed without being copied; its place stays its own until it is put back or forgotten.
-  mutating func take(from place: Int) -> PodWorker? {
+  /// Removes a worker so that it can be changed without a copy. Its index stays reserved until
+  /// `put` or `forget`.
+  mutating func take(from index: Int) -> PodWorker? {
     var worker: PodWorker?
-    swap(&worker, &rows[place])
+    swap(&worker, &rows[index])
     return worker
   }
 
-  mutating func put(_ worker: consuming PodWorker, at place: Int) {
-    rows[place] = consume worker
+  mutating func put(_ worker: consuming PodWorker, at index: Int) {
+    rows[index] = consume worker
   }
 
   mutating func add(_ worker: consuming PodWorker, _ uid: String) {
-    if let place = free.popLast() {
-      rows[place] = consume worker
-      places[TextKey(uid)] = place
+    if let index = free.popLast() {
+      rows[index] = consume worker
+      indexByUID[TextKey(uid)] = index
     } else {
-      places[TextKey(uid)] = rows.count
+      indexByUID[TextKey(uid)] = rows.count
       rows.append(consume worker)
     }
   }
 
-  mutating func forget(_ uid: String, _ place: Int) {
-    places[TextKey(uid)] = nil
-    free.append(place)
+  mutating func forget(_ uid: String, _ index: Int) {
+    indexByUID[TextKey(uid)] = nil
+    free.append(index)
   }
 }

@@ -4,14 +4,15 @@ import Resources
 import Simulation
 import Tree
 
-// The kubelet's part of a container's account.
+// The kubelet's contribution to a `ContainerAccount`, for `why`.
 extension ContainerView {
   package var state: ContainerWorker { worker[container: spec.name] ?? ContainerWorker(spec.name) }
   package var isInit: Bool {
     worker.spot(of: spec.name)?.isInit == true && spec.restartPolicy == nil
   }
 
-  /// The values of the pod's Secrets, except for a user name that the image's name contains.
+  /// The values of the pod's Secrets, to be masked. Very short values and those in the image's
+  /// name, such as a user name, are left out.
   private var secrets: [String] {
     var values: [String] = []
     for item in worker.configuration.items where item.source == .secret {
@@ -22,6 +23,7 @@ extension ContainerView {
     return values
   }
 
+  /// Adds the container's status, failed probes and last exit to an account.
   package func complete(_ account: inout ContainerAccount, now: Instant) {
     account.secrets = secrets
     if (spec.command + spec.args).contains(where: { $0.contains("$(") }) {
@@ -64,6 +66,7 @@ extension ContainerView {
     max(0, (((state.notBefore ?? now) - now).count + 999) / 1000)
   }
 
+  /// Describes a failed probe or postStart hook, with its cause if the spec shows one.
   private func check(for failure: ContainerWorker.Failure, _ account: ContainerAccount)
     -> ContainerAccount.Check
   {
@@ -74,36 +77,48 @@ extension ContainerView {
     let detail: Substring? = port.flatMap { failure.output.ranges(of: ":\($0)").last }.map {
       failure.output[$0.lowerBound...].prefix { !$0.isNewline }
     }
-    let event = Evidence.describe(
-      pod,
-      shows: (kind == .unreachable ? detail.map(String.init) : nil) ?? failure.kind.map {
-        $0.title + " probe"
-      } ?? "PostStart")
+    let connectionError: String? = kind == .unreachable ? detail.map(String.init) : nil
+    let probeTitle: String? = failure.kind.map { $0.title + " probe" }
+    let event = Evidence.describe(pod, shows: connectionError ?? probeTitle ?? "PostStart")
     var check = ContainerAccount.Check(
       name, output: account.masked(failure.output), evidence: event)
     let probe: Probe? = failure.kind.flatMap(spec.probe)
     let hook: [Value] = spec.rest["lifecycle"]?["postStart"]?["exec"]?["command"]?.array ?? []
     check.command = probe == nil ? hook.compactMap(\.string) : probe?.exec?.command ?? []
     guard let probe else { return check }
-    let tries: Int64 = Int64(probe.periodSeconds) * (Int64(probe.failureThreshold) - 1)
-    check.allowance = failure.kind == .readiness ? nil : Int64(probe.initialDelaySeconds) + tries
+    let retrySeconds: Int64 = Int64(probe.periodSeconds) * (Int64(probe.failureThreshold) - 1)
+    check.allowance =
+      failure.kind == .readiness ? nil : Int64(probe.initialDelaySeconds) + retrySeconds
     check.port = port.map { UInt16(clamping: $0) }
     let host: String = probe.httpGet?.host ?? probe.tcpSocket?.host ?? ""
-    check.handler =
-      name + (probe.httpGet != nil ? ".httpGet" : probe.tcpSocket != nil ? ".tcpSocket" : ".grpc")
+    let handlerField: String =
+      if probe.httpGet != nil {
+        ".httpGet"
+      } else if probe.tcpSocket != nil {
+        ".tcpSocket"
+      } else {
+        ".grpc"
+      }
+    check.handler = name + handlerField
     let outcome: KubeletProbe.Failure =
-      probe.exec == nil ? kind : account.notes.checkFailures[name] == .timeout ? .late : .other
+      if probe.exec == nil {
+        kind
+      } else if account.notes.checkFailures[name] == .timeout {
+        .late
+      } else {
+        .other
+      }
     if pod.spec.hostNetwork { check.host = host }
-    if case .string(let wanted)? = probe.port, check.port == nil {
+    if case .string(let portName)? = probe.port, check.port == nil {
       check.cause = Reason(
-        account.subject, .mismatch(.field(check.handler + ".port"), wanted: wanted, found: nil),
+        account.subject, .mismatch(.field(check.handler + ".port"), wanted: portName, found: nil),
         account.says(
           Text(
-            "has no port named \(wanted), which its \(name) asks for",
-            "没有 \(name) 所用的名为 \(wanted) 的端口")),
+            "has no port named \(portName), which its \(name) asks for",
+            "没有 \(name) 所用的名为 \(portName) 的端口")),
         fix: Text(
           "Use a name from the container's ports, or the number", "使用容器 ports 中的名称，或直接写端口号"),
-        evidence: account.specification("port: " + wanted))
+        evidence: account.specification("port: " + portName))
     } else if !host.isEmpty, !pod.spec.hostNetwork, outcome == .unreachable {
       check.cause = Reason(
         account.subject, .invalid(.field(check.handler + ".host"), value: host),
@@ -135,7 +150,7 @@ extension ContainerView {
       let path = probe.httpGet?.path ?? ""
       let field = code == 400 ? "scheme" : "path"
       // A server that has just started may say that it is not ready yet.
-      let grace: Int64 = Int64(probe.initialDelaySeconds) + min(tries, 60) + 10
+      let grace: Int64 = Int64(probe.initialDelaySeconds) + min(retrySeconds, 60) + 10
       let isEarly: Bool =
         failure.kind == .readiness && code >= 500 && account.age ?? 0 < grace
       check.cause = Reason(
@@ -173,7 +188,7 @@ extension ContainerView {
     return check
   }
 
-  /// Why a running container holds up its pod, although nothing has failed.
+  /// Explains why a running container delays its pod although nothing has failed.
   package func holdUp(_ account: ContainerAccount) -> Reason? {
     guard let age = account.age, isInit || !state.isReady || state.hook == .postStart,
       state.failures.isEmpty

@@ -3,9 +3,10 @@ import Resources
 import Store
 import Tree
 
-// Compares a container with the objects that it is made from.
+// Compares a container with the ConfigMaps and Secrets that it uses.
 extension ContainerView {
-  /// Why the kubelet cannot create the container; nil if its configuration is right by now.
+  /// Explains why the kubelet cannot create the container. Returns nil if its configuration is now
+  /// valid.
   package func configurationProblem(_ account: ContainerAccount, _ store: Store) -> Reason? {
     let now: PodConfiguration = worker.configuration.current(in: store, namespace: pod.namespace)
     guard let (item, key) = ContainerEnvironment.gap(of: spec, now) else {
@@ -28,9 +29,9 @@ extension ContainerView {
     let keys = item.data?.map(\.key) ?? []
     guard let key else {
       let refs = spec.env.map { $0.valueFrom["configMapKeyRef"] ?? $0.valueFrom["secretKeyRef"] }
-      let wanted: String = refs.first { $0?["name"]?.string == name }??["key"]?.string ?? ""
+      let requiredKey: String = refs.first { $0?["name"]?.string == name }??["key"]?.string ?? ""
       let holders: [String] = store.tables[kind].sorted(namespace: pod.namespace)
-        .filter { PodConfiguration.texts(of: $0)[wanted] != nil }.map(\.name)
+        .filter { PodConfiguration.texts(of: $0)[requiredKey] != nil }.map(\.name)
       return .missing(
         Catalog.builtIn[kind].resource, ObjectKey(pod.namespace, name), among: store.tables[kind],
         for: pod.title, .container(account.place), field: path(naming: item),
@@ -54,7 +55,7 @@ extension ContainerView {
       ])
   }
 
-  /// A wanted key that is only a line in the value of another key.
+  /// Detects a required key that is only a line in the value of another key.
   private func embeddedKey(
     _ key: String, in item: PodConfiguration.Item, _ account: ContainerAccount
   ) -> Reason? {
@@ -90,10 +91,10 @@ extension ContainerView {
         && (key == nil || reference?["key"]?.string == key)
     }
     if let index { return "env[\(index)].valueFrom.\(kind)KeyRef.\(key == nil ? "name" : "key")" }
-    let whole: Int? = spec.rest["envFrom"]?.array?.firstIndex {
+    let envFromIndex: Int? = spec.rest["envFrom"]?.array?.firstIndex {
       $0[kind + "Ref"]?["name"]?.string == item.name
     }
-    return "envFrom[\(whole ?? 0)].\(kind)Ref.name"
+    return "envFrom[\(envFromIndex ?? 0)].\(kind)Ref.name"
   }
 
   /// True if the kubelet's last attempt failed on a missing ConfigMap, Secret or key.
@@ -121,8 +122,9 @@ extension ContainerView {
     .kubectl("describe \(item.source.word) \(item.name)", in: pod.namespace, shows: excerpt)
   }
 
-  /// A value that the container read when it started, and that has changed in its ConfigMap or Secret since.
-  /// - Parameter words: if not nil, only a variable counts whose new value or name is one of them.
+  /// Detects a value that has changed in its ConfigMap or Secret since the container read it at
+  /// startup.
+  /// - Parameter words: If not nil, only a variable whose name or new value is in this list counts.
   package func staleValue(
     _ store: Store, among words: [String]? = nil, _ account: () -> ContainerAccount
   ) -> Reason? {
@@ -132,10 +134,12 @@ extension ContainerView {
     where new.data != nil && worker.configuration.items[index].data != new.data {
       var fresh: ContainerView = self
       fresh.worker.configuration.items[index] = new
-      let values = [self, fresh].map { ContainerEnvironment.variables(of: $0, services: [:]) }
+      let oldVariables = ContainerEnvironment.variables(of: self, services: [:])
+      let newVariables = ContainerEnvironment.variables(of: fresh, services: [:])
+      let values = [oldVariables, newVariables]
       let variable: String? = values.joined().first { item in
-        values[0][item.key] != values[1][item.key]
-          && words?.contains { $0 == item.key || $0 == values[1][item.key] } != false
+        oldVariables[item.key] != newVariables[item.key]
+          && words?.contains { $0 == item.key || $0 == newVariables[item.key] } != false
       }?.key
       if words != nil, variable == nil { continue }
       let mount: VolumeMount? = spec.volumeMounts.first { file(at: $0) != fresh.file(at: $0) }
@@ -178,7 +182,7 @@ extension ContainerView {
 }
 
 extension PodWorker {
-  /// Why the kubelet has ended a pod, or keeps it from being ready although its containers are.
+  /// Explains why the kubelet failed a pod, or why a readiness gate keeps it unready.
   package static func reason(for pod: Object<Pod>, _ worker: PodWorker?) -> Reason? {
     let rule = pod.status.reason
     let name = pod.title

@@ -24,7 +24,7 @@ extension ContainerView {
       ?? "spec.containers[\(pod.spec.containers.firstIndex { $0.name == spec.name } ?? 0)]"
   }
 
-  /// In the kubelet's order, so that the last one wins.
+  /// Returns the entries that define a variable, in the kubelet's order, so the last one wins.
   package func definitions(of name: String) -> [Definition] {
     var found: [Definition] = []
     for (index, entry) in (spec.rest["envFrom"]?.array ?? []).enumerated() {
@@ -61,7 +61,8 @@ extension ContainerView {
       .last { ServiceVariables.variables(of: pod, [$0])[name] != nil }?.name
   }
 
-  /// A variable that another entry overrides with a different value, or that holds an unexpanded reference.
+  /// Detects a variable that another entry overrides with a different value, or that holds an
+  /// unexpanded reference.
   package func ineffectiveVariable(_ account: () -> ContainerAccount) -> Reason? {
     let hasReference: Bool = spec.env.contains { $0.value.utf8.contains(UInt8(ascii: "$")) }
     guard state.isRunning, hasReference || spec.rest["envFrom"] != nil else { return nil }

@@ -4,9 +4,9 @@ import Resources
 import Store
 import Tree
 
-// A container's volumes as its account describes them.
+// Describes a container's volumes for its `ContainerAccount`.
 extension Object where K == Pod {
-  /// The mounts that the learner has written, so without the ServiceAccount's token.
+  /// The container's mounts, excluding the automatic ServiceAccount token.
   private func mounts(of container: String) -> [(mount: VolumeMount, volume: Volume)] {
     (body.spec.container(container)?.volumeMounts ?? []).compactMap { mount in
       body.spec.volumes.first { $0.name == mount.name && !$0.name.hasPrefix("kube-api-access") }.map

@@ -3,7 +3,8 @@ import Simulation
 
 /// Starts, signals, pauses and removes containers.
 package enum ContainerLifecycle {
-  /// Starts a container; gives back why it cannot, in runc's words. One that ran before keeps its files and its log.
+  /// Starts a standalone container. Returns runc's error message if it cannot start. A container
+  /// that ran before keeps its files and log.
   package static func start(
     _ spec: ContainerSpec, cause: EventID, _ env: inout some LifecycleEnvironment
   ) -> String? {
@@ -67,8 +68,9 @@ package enum ContainerLifecycle {
     return nil
   }
 
-  /// nginx's script runs before anybody looks for the program: the shell that reads it says what `exec "$@"` on its line 47
-  /// does not find. So does tini with `--init`. Nil for other containers.
+  /// Returns a command that fails as the container's first process does when the program is
+  /// missing: tini with `--init`, or `exec "$@"` on line 47 of nginx's entrypoint script. Returns
+  /// nil for other containers, where runc reports the error.
   private static func entrypointFailure(of spec: ContainerSpec) -> [String]? {
     if spec.usesInit {
       let message: String =
@@ -91,7 +93,7 @@ package enum ContainerLifecycle {
     return ExecProblem.absence(of: program)
   }
 
-  /// Sends a signal to a container's first program; false where none runs.
+  /// Sends a signal to a container's main process or server. Returns false if none is running.
   @discardableResult
   package static func signal(
     container place: ProcessContext.Place, _ name: String, cause: EventID?,
@@ -105,7 +107,7 @@ package enum ContainerLifecycle {
     return true
   }
 
-  /// Stops all programs of a container where they are, or lets them go on (`docker pause`).
+  /// Freezes or thaws all programs of a container (`docker pause` and `docker unpause`).
   package static func freeze(
     container place: ProcessContext.Place, _ isFrozen: Bool, cause: EventID?,
     _ env: inout some LifecycleEnvironment
@@ -119,7 +121,7 @@ package enum ContainerLifecycle {
     if !isFrozen { env.serveQueuedRequests(at: place, cause: cause) }
   }
 
-  /// Takes a container away with its files and its log.
+  /// Removes a standalone container with its files and log.
   package static func remove(
     container place: ProcessContext.Place, _ env: inout some LifecycleEnvironment
   ) {

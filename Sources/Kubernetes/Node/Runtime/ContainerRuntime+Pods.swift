@@ -1,7 +1,7 @@
 extension ContainerRuntime {
   /// The servers that run in a container.
   package func servers(at place: ProcessContext.Place, _ kubelets: Kubelets) -> [RunningServer] {
-    if let own = servers[place] { return own }
+    if let individual = servers[place] { return individual }
     guard let image = serverImage(at: place, kubelets), let server = sharedServers[image]?.server
     else {
       return []
@@ -9,8 +9,9 @@ extension ContainerRuntime {
     return [server]
   }
 
-  /// The image of a running container whose own program is a server; nil for any other. The rest of `runtimeContainer`
-  /// would be put together in vain: this is asked for every container of a node after each change to its pods.
+  /// Returns the image of a running container whose main program is a server, or nil. This avoids
+  /// building a whole `RuntimeContainer`, because it runs for every container of a node after each
+  /// change to the node's pods.
   private func serverImage(at place: ProcessContext.Place, _ kubelets: Kubelets) -> String? {
     if let container = standaloneContainer(at: place) {
       return container.isServer && container.isRunning ? container.spec.imageName : nil

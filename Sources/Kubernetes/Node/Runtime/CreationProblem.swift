@@ -5,7 +5,8 @@ import Simulation
 import Store
 import Tree
 
-/// Why a pod's container does not come to run, by the step that fails.
+/// Why a pod's container cannot start, by the step that fails. The cases become
+/// CreateContainerConfigError, CreateContainerError and StartError.
 package enum CreationProblem: Sendable {
   case configuration(String), creation(String), start(String, FailedCall? = nil)
 

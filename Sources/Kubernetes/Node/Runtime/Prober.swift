@@ -5,7 +5,7 @@ import Simulation
 import TLS
 import Wire
 
-/// A kubelet's check that is under way.
+/// A network probe in progress.
 package struct RunningProbe: Hashable, Sendable {
   package let node: String
   package let pod: String
@@ -22,7 +22,7 @@ package protocol ProbeEnvironment {
   func servers(at place: Place) -> [RunningServer]
   func listener(on address: String, _ port: UInt16, from place: Place)
     -> (place: Place, port: UInt16)?
-  /// True when a container hangs, or responds after a timeout in microseconds.
+  /// True if a container hangs, or takes longer than `timeout` microseconds to respond.
   func exceedsTimeout(_ timeout: Int64, at place: Place) -> Bool
   /// The probe failure of a control plane component that hangs or lacks the store it needs; nil when it is healthy.
   func controlPlaneFailure(at place: Place, prefix: String) -> Prober.Failure?
@@ -34,7 +34,8 @@ package protocol ProbeEnvironment {
   ) -> [UInt8]?
   mutating func greeting(for hello: ClientHello, at place: ProcessContext.Place, port: UInt16)
     -> TLSHandshakeReply
-  /// Sends a probe as frames; false if it remains a message.
+  /// Sends a probe through the packet-level network. Returns false if that does not apply, and the
+  /// caller must evaluate the probe directly.
   mutating func startFrameProbe(_ check: NetworkCheck, _ probe: RunningProbe, cause: EventID)
     -> Bool
   mutating func wakeKubelet(
@@ -46,7 +47,7 @@ package protocol ProbeEnvironment {
 package enum Prober {
   package typealias Failure = (kind: KubeletProbe.Failure, message: String)
 
-  /// The address that a container sees probes come from: its bridge's, or else its node's.
+  /// The source address of probes: the node's bridge, or else the node itself.
   private static func probeSource(for place: ProcessContext.Place, _ env: some ProbeEnvironment)
     -> String?
   {
@@ -57,7 +58,7 @@ package enum Prober {
     return isBridged ? "\(IPv4Address(kubelet.podNetwork + 1))" : kubelet.address
   }
 
-  /// Sends the network probe that a kubelet's timer stands for; false for any other timer.
+  /// Runs the network probe for a kubelet's timer. Returns false for any other timer.
   package static func start(
     _ wake: TimerReason, on node: String, cause: EventID, _ env: inout some ProbeEnvironment
   ) -> Bool {
@@ -67,20 +68,20 @@ package enum Prober {
     let probe = RunningProbe(node: node, pod: pod, container: container, kind: kind, since: env.now)
     if env.startFrameProbe(check, probe, cause: cause) { return true }
     let place = ProcessContext.Place.container(node: node, pod: pod, name: container)
-    let patience = Int64(check.seconds) * 1_000_000
-    let isLate = check.path != nil && env.exceedsTimeout(patience, at: place)
+    let timeout = Int64(check.seconds) * 1_000_000
+    let isLate = check.path != nil && env.exceedsTimeout(timeout, at: place)
     let failure: Failure? =
       isLate
       ? (.late, check.failurePrefix + KubeletProbe.late) : Self.failure(of: check, at: place, &env)
     report(
-      probe, failure?.kind.status ?? 0, failure?.message ?? "", after: isLate ? patience : 0,
+      probe, failure?.kind.status ?? 0, failure?.message ?? "", after: isLate ? timeout : 0,
       cause: cause, &env
     )
     return true
   }
 
-  /// Gives a kubelet the verdict of a probe. One that is back within two milliseconds counts at their end, so that the time
-  /// of frames on their way cannot change the order of verdicts.
+  /// Delivers a probe's result to its kubelet, no earlier than 2 ms after the probe started, so
+  /// that packet latency cannot change the order of results.
   package static func report(
     _ probe: RunningProbe, _ status: Int32, _ text: String, after delay: Int64 = 0, cause: EventID?,
     _ env: inout some ProbeEnvironment
@@ -95,7 +96,8 @@ package enum Prober {
       background: probe.kind != .startup && state?.hasAnswered == true)
   }
 
-  /// The failure of a check; nil when it passes (`pkg/probe/http`, `pkg/probe/tcp`, `pkg/probe/grpc`).
+  /// Evaluates a check. Returns its failure, or nil if it passes (`pkg/probe/http`,
+  /// `pkg/probe/tcp`, `pkg/probe/grpc`).
   private static func failure(
     of check: NetworkCheck, at place: ProcessContext.Place, _ env: inout some ProbeEnvironment
   ) -> Failure? {
@@ -115,7 +117,7 @@ package enum Prober {
       env.servers(at: found.place).first(serving: found.port) { [$0] }
     }
     if check.isGRPC {
-      // etcd has the health service, and a placeholder image stands for any protocol.
+      // etcd implements the gRPC health service, and stand-ins and placeholders pass any protocol.
       if server?.name == "etcd" || server?.server is PagesServer
         || server?.server is PlaceholderServer
       {
@@ -204,7 +206,7 @@ package enum Prober {
     return env.greeting(for: hello, at: place, port: port) != .open
   }
 
-  /// Sends what a hook asks; any answer will do.
+  /// Sends an HTTP hook's request. Any response counts as success, whatever its status code.
   package static func runHook(
     _ check: NetworkCheck, _ kind: HookKind, at place: ProcessContext.Place, cause: EventID,
     _ env: inout some ProbeEnvironment

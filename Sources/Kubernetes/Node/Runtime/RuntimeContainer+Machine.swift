@@ -1,7 +1,8 @@
 import Files
 
 extension RuntimeContainer {
-  /// A machine, as the place where an installed interpreter runs.
+  /// Represents a machine as a container, so that an interpreter installed on it can run as a
+  /// server.
   package init(machine: String, address: String, user: FileUser) {
     self.init(
       machine: machine, image: nil, imageName: "", hostName: machine, address: address, user: user,

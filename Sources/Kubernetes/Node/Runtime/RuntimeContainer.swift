@@ -1,10 +1,10 @@
 import Files
 import Simulation
 
-/// A container as its runtime has it, whoever had it made: a kubelet for a pod, or dockerd.
+/// The runtime's view of a container, whether a kubelet or dockerd created it.
 package struct RuntimeContainer: Sendable {
   package let machine: String
-  /// Decides which programs it has.
+  /// The image, which determines the available programs.
   package let image: Image?
   package let imageName: String
   package let hostName: String

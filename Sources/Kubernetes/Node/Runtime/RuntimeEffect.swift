@@ -1,6 +1,6 @@
 import ClusterAPI
 
-/// What a kubelet asks of its node's container runtime.
+/// A kubelet's request to its node's container runtime.
 package final class RuntimeEffect: CustomEffect {
   package enum Action: Sendable {
     indirect case spawn(ProcessSpec)
@@ -18,7 +18,7 @@ package final class RuntimeEffect: CustomEffect {
 }
 
 extension Effects {
-  /// How long a message takes between two programs of the cluster, in microseconds.
+  /// The latency of a message between two cluster components, in microseconds.
   package static let messageDelay: Int64 = 500
 
   package var runtimeActions: [RuntimeEffect.Action] {

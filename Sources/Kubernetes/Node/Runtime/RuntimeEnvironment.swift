@@ -45,19 +45,24 @@ package protocol ServerEnvironment: RuntimeEnvironment {
   func folder(at place: ProcessContext.Place) -> String
   func fileView(at place: ProcessContext.Place) -> FileView
   func networkPeers(of place: ProcessContext.Place) -> [ProcessContext.Place]
-  /// For control plane components, which only check that the files exist. Signing them is slow.
+  /// Replaces certificates with empty files, because signing them is slow and control plane
+  /// components only check that they exist.
   func emptyingCertificates(in view: FileView) -> FileView
   func isFirstProcess(_ server: RunningServer, at place: ProcessContext.Place) -> Bool
   func placeholderTask(at place: ProcessContext.Place, process: Int?) -> PlaceholderServer.Task
 
   mutating func report(_ limitation: Limitation, at place: ProcessContext.Place, process: Int?)
+  /// Performs a request that a server makes to another server.
   mutating func answer(_ question: UpstreamRequest, from place: ProcessContext.Place, depth: Int)
     -> UpstreamResponse
   mutating func writeFiles(_ changes: [FileChange])
+  /// Updates the open ports of the container's network namespace to match its servers.
   mutating func wireServers(at place: ProcessContext.Place, cause: EventID?)
+  /// Charges microseconds of CPU time to a container.
   mutating func note(work: Int64, at place: ProcessContext.Place)
   /// Applies the memory limit to a new server and times its initialization. Returns false if it was killed.
   mutating func admit(_ server: RunningServer, at place: Place, cause: EventID) -> Bool
+  /// Records that an API server is waiting for etcd.
   mutating func awaitStore(at place: ProcessContext.Place)
   /// Handles SIGSTOP and SIGCONT.
   mutating func suspend(container place: Place, _ isSuspended: Bool, cause: EventID?)

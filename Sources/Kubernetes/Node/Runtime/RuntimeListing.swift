@@ -25,7 +25,8 @@ package struct ListedSandbox: Hashable, Sendable {
   package let address: String
 }
 
-/// The contents of a node's runtime, derived from the kubelet's state: the runtime does nothing else.
+/// The contents of a node's container runtime, as crictl lists them. They are derived from the
+/// kubelet's state, because the runtime has no state of its own here.
 package struct RuntimeListing: Hashable, Sendable {
   package var sandboxes: [ListedSandbox] = []
   package var containers: [ListedContainer] = []
@@ -69,7 +70,7 @@ extension RuntimeListing {
             place: .container(node: kubelet.node, pod: worker.uid, name: container.name)))
       }
     }
-    // The newest first, as crictl has them.
+    // Newest first, as crictl lists them.
     sandboxes.sort {
       $0.createdAt == $1.createdAt ? $0.id.precedes($1.id) : $0.createdAt > $1.createdAt
     }

@@ -1,8 +1,8 @@
 import Servers
 import Simulation
 
-/// Server logs. Servers that are like all others of their image log the same lines, so such a log is built only when it
-/// is read, or when the server logs something of its own.
+/// The logs of servers. Containers that share their image's server state log the same lines, so
+/// such a log is built only when it is read or when the server logs something else.
 package enum ContainerLogging {
   /// The output of a container; nil when it never ran.
   package static func log(at place: ProcessContext.Place, _ env: some RuntimeEnvironment)
@@ -23,7 +23,7 @@ package enum ContainerLogging {
     }
   }
 
-  /// Gives a container a log of its own.
+  /// Copies the shared startup log into the container's own log, so that lines can be appended.
   package static func keepLog(at place: ProcessContext.Place, _ env: inout some RuntimeEnvironment)
   {
     if env.runtime.logs[place] == nil, let log = commonLog(at: place, env) {
@@ -31,7 +31,8 @@ package enum ContainerLogging {
     }
   }
 
-  /// The full name of the image that a pod's container was started from; its spec may name another by now.
+  /// The full name of the image that a pod's container started from. Its spec may since have
+  /// changed.
   static func startedImage(
     at place: ProcessContext.Place, _ env: some RuntimeEnvironment
   ) -> String? {

@@ -3,18 +3,18 @@ import Servers
 
 /// The locks that database servers hold on folders which containers share.
 enum DataLocks {
-  /// True if a server of this type has to wait for one in another container.
+  /// True if a server of this type must wait for a lock that a server in another container holds.
   ///
-  /// Where the model takes no locks, this reports a note instead.
+  /// If the `locksDatabaseFiles` switch is off, this reports a note and returns false instead.
   static func isLocked(
     for type: any Server.Type, at place: ProcessContext.Place, _ env: inout some ServerEnvironment
   ) -> Bool {
     guard let type = type as? any LockingServer.Type,
-      let wanted = location(of: type.dataFolder, at: place, env)
+      let dataLocation = location(of: type.dataFolder, at: place, env)
     else { return false }
     let isHeld: Bool = env.runtime.servers.contains { other, servers in
       other != place && servers.contains { ($0.server as? any LockingServer)?.holdsLock == true }
-        && location(of: type.dataFolder, at: other, env) == wanted
+        && location(of: type.dataFolder, at: other, env) == dataLocation
     }
     guard isHeld, !env.switches.locksDatabaseFiles else { return isHeld }
     if let note = ServerLimitations.dataLock { env.report(note, at: place, process: nil) }

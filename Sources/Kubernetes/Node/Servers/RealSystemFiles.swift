@@ -2,7 +2,8 @@ import Files
 import Messages
 import Servers
 
-/// The files of real images and nodes, of which the model has only a few.
+/// Gives a note when a program misses a file that a real image or node may have, because only a few
+/// such files are simulated.
 package enum RealSystemFiles {
   package static let table = LimitationTable("Missing system files", in: .networkTools)
 
@@ -14,7 +15,8 @@ package enum RealSystemFiles {
     "/usr/src", "/usr/app", "/var/www", "/usr/share/nginx/html",
   ]
 
-  /// The model has these folders in full, and lessons make a missing file in them the fault.
+  /// These directories are simulated completely, and in lessons a missing file there is the
+  /// intended fault.
   private static let clusterFolders: [String] = [
     "/etc/cni", "/etc/containerd", "/etc/docker", "/etc/kubernetes", "/var/lib/etcd",
     "/var/lib/kubelet",
@@ -40,7 +42,7 @@ package enum RealSystemFiles {
     return table["missing system files", shownAs: path]?.asAdvice
   }
 
-  /// The same for a node.
+  /// The note for a missing path that a real node may have.
   package static func advice(aboutMachinePath path: String, in view: FileView, _ disks: Disks)
     -> Limitation?
   {
@@ -52,7 +54,7 @@ package enum RealSystemFiles {
 
   /// False if the path was deleted, is hidden by a volume or looks like a mistake.
   private static func mayExist(_ path: String, in view: FileView, _ disks: Disks) -> Bool {
-    // What a command misses under /opt is usually the learner's own file.
+    // A missing file under /opt is usually the learner's own.
     guard isSystemPath(path), !FilePath.isWithin(path, "/opt") else { return false }
     if clusterFolders.contains(where: { FilePath.isWithin(path, $0) }) { return false }
     // A space means that a whole command line was taken for a path.

@@ -2,9 +2,9 @@ import Servers
 import Simulation
 
 extension ServerRunner {
-  /// Continues a script whose alarm is due.
+  /// Resumes a server whose alarm is due, such as a script after a sleep.
   ///
-  /// - Parameter print: takes what the script has printed.
+  /// - Parameter print: Receives the server's output.
   package static func wake<Environment: ServerEnvironment>(
     server index: Int, at place: ProcessContext.Place, cause: EventID, _ env: inout Environment,
     print: ([ServerHost.LogPiece], inout Environment) -> Void

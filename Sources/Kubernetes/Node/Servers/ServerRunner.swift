@@ -5,10 +5,15 @@ import Simulation
 import TLS
 import Tree
 
-/// Servers in containers. Most containers of an image serve alike from their first moment on: their server is worked out
-/// once for all of them, and one has a record of its own only from when it is different.
+/// Starts servers in containers, and delivers their signals and requests.
+///
+/// Most containers of an image run identical servers, so such a server is started once and cached
+/// in `ContainerRuntime.sharedServers`. A container gets its own copy only when its server differs.
+///
+/// A server cannot block. If it needs an upstream response, it throws, and the runner calls it
+/// again from the start with the responses so far in `answers`.
 package enum ServerRunner {
-  /// Starts the server that a container was made for.
+  /// Starts a container's main server.
   package static func startServer(
     at place: ProcessContext.Place, cause: EventID, _ env: inout some ServerEnvironment
   ) {
@@ -23,7 +28,7 @@ package enum ServerRunner {
       if start?.server?.initialization != nil || start?.server?.server.alarm != nil {
         isCommon = false
       }
-      // A start that fails may succeed later, once a name is known.
+      // Do not cache a failed start, which may succeed later, for example once a name resolves.
       if isCommon, start?.server != nil {
         env.runtime.sharedServers[container.imageName] = start
         if let image = ContainerLogging.startedImage(at: place, env) {
@@ -39,7 +44,8 @@ package enum ServerRunner {
       if type(of: server.server).servesCluster {
         env.clusterServerStarted(server, at: place, cause: cause)
       }
-      return isCommon ? () : ContainerLogging.appendLog(start.log, at: place, &env)
+      if !isCommon { ContainerLogging.appendLog(start.log, at: place, &env) }
+      return
     }
     ContainerLogging.appendLog(start.log, at: place, &env)
     if start.waited > 0 { env.awaitStore(at: place) }
@@ -48,7 +54,9 @@ package enum ServerRunner {
       afterMicroseconds: 20_000 + start.waited, cause: cause)
   }
 
-  /// Starts a server in a container.
+  /// Runs a server's startup in a container.
+  /// - Parameter process: The process that runs the server as a command, or nil for the container's
+  ///   main server.
   package static func run(
     _ words: [String], _ container: RuntimeContainer, _ place: ProcessContext.Place,
     process: Int? = nil, session: ShellSession? = nil, canWait: Bool = true,
@@ -110,13 +118,13 @@ package enum ServerRunner {
         } else {
           throw .exit(127)
         }
-        make(host, at: place, process: process, &env)
+        applyChanges(host, at: place, process: process, &env)
         var running = RunningServer(
           server: server, arguments: words, folder: folder, ports: host.ports,
           bindings: host.bindings,
           process: host.isDetached ? nil : process, starter: process)
         running.loaded = host.loaded
-        // A server that daemonises leaves its container without a main process.
+        // A server that daemonizes leaves its container without a main process.
         if host.isDetached, process == nil {
           return ServerStart(server: nil, status: 0, log: host.log)
         }
@@ -128,7 +136,7 @@ package enum ServerRunner {
         return ServerStart(server: running, status: host.isDetached ? 0 : -1, log: log)
       } catch {
         if case .exit(let status) = error {
-          make(host, at: place, process: process, &env)
+          applyChanges(host, at: place, process: process, &env)
           let view: FileView = env.fileView(at: place)
           if status != 0,
             let advice = RealSystemFiles.advice(about: host.failure, in: view, env.files)
@@ -147,7 +155,8 @@ package enum ServerRunner {
     }
   }
 
-  /// The hidden or deleted file without which a server exits. There is a note where the outcome is not certain.
+  /// Returns a hidden or deleted file without which the server exits. If the outcome is uncertain,
+  /// reports a note and returns nil.
   private static func checkFiles(
     of image: Image, _ words: [String], at place: ProcessContext.Place, process: Int?,
     _ env: inout some ServerEnvironment
@@ -168,7 +177,7 @@ package enum ServerRunner {
     return nil
   }
 
-  /// The container as its servers see it.
+  /// Builds the interface through which a server sees its container.
   static func makeHost(
     _ container: RuntimeContainer, _ place: ProcessContext.Place, _ words: [String],
     _ folder: String, ports: [UInt16] = [], variables: StringMap = StringMap(),
@@ -195,7 +204,7 @@ package enum ServerRunner {
   }
 
   /// Applies a server's changes, and passes its signals on to the running server of the same name.
-  private static func make(
+  private static func applyChanges(
     _ host: ServerHost, at place: ProcessContext.Place, process: Int?,
     _ env: inout some ServerEnvironment
   ) {
@@ -225,9 +234,9 @@ package enum ServerRunner {
       FilePath.split(host.arguments.first ?? "").name
   }
 
-  // MARK: Signals and ends
+  // MARK: Signals and exits
 
-  /// Gives a server a signal, which may end it.
+  /// Delivers a signal to a server, which may exit.
   package static func send(
     _ signal: String, toServer index: Int, at place: ProcessContext.Place, cause: EventID?,
     _ env: inout some ServerEnvironment
@@ -252,13 +261,13 @@ package enum ServerRunner {
       if signal == "KILL" { throw .exit(137) }
       try all[index].server.receive(signal: signal, &host)
       env.writeFiles(host.files.changes)
-      let isMoved = all[index].ports != host.ports || all[index].bindings != host.bindings
+      let hasNewListeners = all[index].ports != host.ports || all[index].bindings != host.bindings
       all[index].ports = host.ports
       all[index].bindings = host.bindings
       if !host.loaded.isEmpty { all[index].loaded = host.loaded }
       env.runtime.servers[place] = all
       // A new configuration may open other ports.
-      if isMoved { env.wireServers(at: place, cause: cause) }
+      if hasNewListeners { env.wireServers(at: place, cause: cause) }
     } catch {
       if case .exit(let status) = error {
         env.writeFiles(host.files.changes)
@@ -269,7 +278,8 @@ package enum ServerRunner {
     ContainerLogging.appendLog(host.log, at: place, &env)
   }
 
-  /// Closes the ports of a pod container's own server for its shutdown; false if it ignores SIGTERM and keeps serving.
+  /// Closes the ports of a pod container's main server for shutdown. Returns false if the server
+  /// ignores SIGTERM and keeps serving.
   package static func terminate(
     at place: ProcessContext.Place, _ env: inout some ServerEnvironment
   ) -> Bool {
@@ -278,14 +288,15 @@ package enum ServerRunner {
     {
       var host = makeHost(container, place, main.arguments, main.folder, opensFiles: false, env)
       host.isFirstProcess = true
-      // This is a trial without files, so a server that logs a shutdown counts as ending.
+      // This is a dry run without files, so a server that logs anything is assumed to shut down.
       if (try? main.server.receive(signal: "TERM", &host)) != nil, host.log.isEmpty { return false }
     }
     env.runtime.servers[place] = []
     return true
   }
 
-  /// A server ends: with it whoever waits for it, or the container.
+  /// Removes a server that has exited, and notifies the process that waits for it or the
+  /// container's owner.
   package static func endServer(
     _ index: Int, at place: ProcessContext.Place, _ status: Int32, isOutOfMemory: Bool = false,
     cause: EventID?, _ env: inout some ServerEnvironment
@@ -303,9 +314,9 @@ package enum ServerRunner {
     env.wireServers(at: place, cause: cause)
   }
 
-  // MARK: Questions
+  // MARK: Requests
 
-  /// Hands a request to whatever listens on its port in a container.
+  /// Delivers a request to the server that listens on its port in a container.
   package static func ask(
     _ place: ProcessContext.Place, _ request: ServerRequest, answers: [UpstreamResponse] = [],
     cause: EventID?, _ env: inout some ServerEnvironment,
@@ -323,7 +334,7 @@ package enum ServerRunner {
         || !Shortcut.unreadFiles.isEnabled, env)
     do throws(ServerHalt) {
       let answer = try all[index].server.answer(request, &host)
-      // The same bytes come again with those that are missing: nothing has been done yet.
+      // The request is incomplete and will be delivered again in full, so discard any effects.
       if answer == .more { return .answered(.more) }
       env.writeFiles(host.files.changes)
       report(host, at: place, &env)
@@ -345,7 +356,7 @@ package enum ServerRunner {
     }
   }
 
-  /// The answer of a port's server to a client that begins to encrypt.
+  /// Returns the reply to a TLS ClientHello from the server on a port.
   package static func greet(
     _ hello: ClientHello, at place: ProcessContext.Place, port: UInt16, cause: EventID?,
     _ env: inout some ServerEnvironment

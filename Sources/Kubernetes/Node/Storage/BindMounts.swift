@@ -23,9 +23,11 @@ package enum BindMounts<Environment: MountEnvironment> {
       }
       guard !mount.subPath.isEmpty || mount.rest["subPathExpr"] != nil else { continue }
       let volumes = PodVolumes(snapshot: Shared(wrappedValue: env))
-      let below = volumes.subPath(of: mount, container)
-      if let error = subPathError(of: mount, below, container, env) { return .configuration(error) }
-      let path = FilePath.absolute(below, in: "/")
+      let subPath = volumes.subPath(of: mount, container)
+      if let error = subPathError(of: mount, subPath, container, env) {
+        return .configuration(error)
+      }
+      let path = FilePath.absolute(subPath, in: "/")
       if VolumeContents.comesFromObjects(volume) {
         let folder = PodVolumes<Environment>.subPathFolder(of: mount, container)
         copy(path, of: volumes.tree(of: volume, container), to: folder, on: container.node, &env)
@@ -104,38 +106,40 @@ package enum BindMounts<Environment: MountEnvironment> {
       guard let volume = container.pod.spec.volumes.first(where: { $0.name == mount.name }) else {
         continue
       }
-      let made = volumes.mount(mount, of: volume, container)
+      let bindMount = volumes.mount(mount, of: volume, container)
       let isWhole = mount.subPath.isEmpty && mount.rest["subPathExpr"] == nil
       var isDirectory = true
       if isWhole, let path = HostPath(volume.hostPath)?.path {
         isDirectory =
           HostPath.kind(at: path, env.fileView(at: .host(container.node)), disks) == .directory
       } else if !isWhole {
-        isDirectory = FileView([made]).node(at: made.point, disks)?.isFolder ?? true
+        isDirectory = FileView([bindMount]).node(at: bindMount.point, disks)?.isFolder ?? true
       }
-      var target = (try? view.find(made.point, disks))?.node.isFolder
+      var isTargetDirectory = (try? view.find(bindMount.point, disks))?.node.isFolder
       // The kubelet creates the mount points within the volumes that it writes, always as directories.
-      if target == nil, generated.contains(where: { FilePath.isWithin(made.point, $0) }) {
-        target = true
+      if isTargetDirectory == nil,
+        generated.contains(where: { FilePath.isWithin(bindMount.point, $0) })
+      {
+        isTargetDirectory = true
       }
       let source = sourcePath(of: mount, volume, isWhole: isWhole, container, env)
       var cause: String?
-      if let target, target != isDirectory {
+      if let isTargetDirectory, isTargetDirectory != isDirectory {
         cause =
-          "mount \(source):\(made.point) (via /proc/self/fd/6), flags: \(made.isReadOnly ? "0x5001" : "0x5000"): not a directory"
-      } else if target == nil, generated.contains("/run/secrets"),
-        made.point.hasPrefix("/var/run/secrets/")
+          "mount \(source):\(bindMount.point) (via /proc/self/fd/6), flags: \(bindMount.isReadOnly ? "0x5001" : "0x5000"): not a directory"
+      } else if isTargetDirectory == nil, generated.contains("/run/secrets"),
+        bindMount.point.hasPrefix("/var/run/secrets/")
       {
         cause = "mkdir /run/secrets/kubernetes.io: read-only file system"
       }
       if let cause {
         return .start(
           CreationProblem.runcError(
-            "error during container init: error mounting \(quoted(source)) to rootfs at \(quoted(made.point)): \(cause)"
-          ), .mount(made.point, target == nil ? .readOnly : .notFolder))
+            "error during container init: error mounting \(quoted(source)) to rootfs at \(quoted(bindMount.point)): \(cause)"
+          ), .mount(bindMount.point, isTargetDirectory == nil ? .readOnly : .notFolder))
       }
-      view.add(made)
-      if isWhole, VolumeContents.comesFromObjects(volume) { generated.append(made.point) }
+      view.add(bindMount)
+      if isWhole, VolumeContents.comesFromObjects(volume) { generated.append(bindMount.point) }
     }
     return nil
   }

@@ -7,7 +7,7 @@ import Simulation
 import Store
 import Tree
 
-/// The provisioners that run, and what they read and change.
+/// The state that dynamic provisioning reads and changes.
 package protocol ProvisioningEnvironment {
   var provisioners: [Provisioner] { get set }
   var files: Disks { get set }
@@ -23,7 +23,8 @@ package protocol ProvisioningEnvironment {
 
 /// Creates, expands and reclaims the volumes of claims.
 package enum DynamicProvisioning {
-  /// A container's program begins to look after claims: those that wait already come first.
+  /// Registers the provisioner that a container's program implements, and processes the existing
+  /// claims and volumes.
   package static func start(
     _ program: String, at place: ProcessContext.Place, cause: EventID?,
     _ env: inout some ProvisioningEnvironment
@@ -49,7 +50,7 @@ package enum DynamicProvisioning {
   /// The ticket of a write to a volume.
   private static let write = Ticket(1)
 
-  /// Retries after a write that did not get through.
+  /// Schedules a retry after a write that failed transiently.
   package static func receive(
     _ response: Response, _ ticket: Ticket, _ effects: inout Effects,
     _ env: inout some ProvisioningEnvironment
@@ -67,11 +68,12 @@ package enum DynamicProvisioning {
     }
   }
 
-  /// The place of the program that makes volumes under a name; nil where none runs. A cloud's programs run out of sight.
+  /// Returns the index of the named provisioner, or nil if it is not running. The cloud's driver
+  /// needs no pod, and is added on first use.
   private static func provisioner(named name: String, _ env: inout some ProvisioningEnvironment)
     -> Int?
   {
-    if let place = env.provisioners.firstIndex(where: { $0.name == name }) { return place }
+    if let index = env.provisioners.firstIndex(where: { $0.name == name }) { return index }
     guard Provisioner.isCloudDriver(name, hasCloud: env.hasCloud) else { return nil }
     env.provisioners.append(Provisioner(name, .cloud))
     return env.provisioners.count - 1
@@ -89,10 +91,10 @@ package enum DynamicProvisioning {
     var isOfClass: Bool = claim.status.capacity["storage"] == nil
     var problem = Text("is not running in this cluster", "没有在本集群中运行")
     if let size = claim.status.capacity["storage"] {
-      let wanted: Quantity = claim.spec.resources.requests["storage"] ?? .zero
-      guard running?.disks != .cloud, size < wanted else { return nil }
+      let requested: Quantity = claim.spec.resources.requests["storage"] ?? .zero
+      guard running?.disks != .cloud, size < requested else { return nil }
       rule = .exceeded(
-        .field("spec.resources.requests.storage"), needed: wanted.text, limit: size.text)
+        .field("spec.resources.requests.storage"), needed: requested.text, limit: size.text)
       problem = Text("cannot expand a volume beyond its \(size.text)", "无法把 \(size.text) 的卷扩容")
     } else if let running {
       guard let (field, value, _) = running.refusal(of: claim) else { return nil }
@@ -117,7 +119,7 @@ package enum DynamicProvisioning {
     ).owned(by: isOfClass ? .init(storageClass) : nil)
   }
 
-  /// Notes a claim that waits for a provisioner which the model does not have.
+  /// Reports a limitation if a claim waits for a provisioner that is not simulated.
   private static func noteProvisioner(
     of claim: Object<PersistentVolumeClaim>, _ env: inout some ProvisioningEnvironment
   ) {
@@ -130,22 +132,22 @@ package enum DynamicProvisioning {
     env.limitations.report(note)
   }
 
-  /// Tells those who make volumes of a claim, a volume or a class that has changed, as a watch would.
+  /// Notifies the provisioners that a claim, volume or StorageClass has changed, as a watch would.
   package static func observe(
     _ record: any Record, cause: EventID?, _ env: inout some ProvisioningEnvironment
   ) {
     if let claim = record as? Object<PersistentVolumeClaim> {
-      tellResizer(of: claim, cause: cause, &env)
+      scheduleExpansion(of: claim, cause: cause, &env)
       noteProvisioner(of: claim, &env)
       guard claim.spec.volumeName.isEmpty, !claim.metadata.isBeingDeleted,
         let name = claim.metadata.annotations[VolumeBinder.provisioner],
-        let place = provisioner(named: name, &env),
-        !env.provisioners[place].underWay.contains(claim.uid),
+        let index = provisioner(named: name, &env),
+        !env.provisioners[index].underWay.contains(claim.uid),
         let storageClass = storageClass(of: claim, env),
         storageClass.volumeBindingMode != "WaitForFirstConsumer"
           || claim.metadata.annotations[VolumeBinder.selectedNode] != nil
       else { return }
-      env.provisioners[place].underWay.append(claim.uid)
+      env.provisioners[index].underWay.append(claim.uid)
       env.scheduleWake(
         .provision(claim.key, isReady: false), ofProvisioner: name,
         afterMicroseconds: Effects.messageDelay, cause: cause)
@@ -167,32 +169,32 @@ package enum DynamicProvisioning {
     }
   }
 
-  /// A bound claim that has grown: a cloud's disks grow with it.
-  private static func tellResizer(
+  /// Schedules the expansion of a cloud disk whose bound claim now requests more storage.
+  private static func scheduleExpansion(
     of claim: Object<PersistentVolumeClaim>, cause: EventID?,
     _ env: inout some ProvisioningEnvironment
   ) {
-    guard claim.status.phase == "Bound", let wanted = claim.spec.resources.requests["storage"],
+    guard claim.status.phase == "Bound", let requested = claim.spec.resources.requests["storage"],
       let volume = env.api.store.get(PersistentVolume.self, ObjectKey("", claim.spec.volumeName)),
-      let size = volume.spec.capacity["storage"], size < wanted,
+      let size = volume.spec.capacity["storage"], size < requested,
       let name = volume.metadata.annotations[VolumeAnnotation.provisionedBy],
-      let place = provisioner(named: name, &env), env.provisioners[place].disks == .cloud
+      let index = provisioner(named: name, &env), env.provisioners[index].disks == .cloud
     else { return }
     env.scheduleWake(
       .expand(claim.key), ofProvisioner: name, afterMicroseconds: 2_000_000, cause: cause)
   }
 
   private static func expand(
-    _ key: ObjectKey, _ place: Int, _ effects: inout Effects, _ env: some ProvisioningEnvironment
+    _ key: ObjectKey, _ index: Int, _ effects: inout Effects, _ env: some ProvisioningEnvironment
   ) {
     guard let claim = env.api.store.get(PersistentVolumeClaim.self, key),
-      let wanted = claim.spec.resources.requests["storage"]
+      let requested = claim.spec.resources.requests["storage"]
     else { return }
     var request = Request(.patch, Catalog.volumes, name: claim.spec.volumeName)
-    request.body = .tree(["spec": ["capacity": ["storage": .string(wanted.text)]]])
+    request.body = .tree(["spec": ["capacity": ["storage": .string(requested.text)]]])
     request.patchType = .merge
     request.user = .component("provisioner")
-    request.manager = env.provisioners[place].name
+    request.manager = env.provisioners[index].name
     effects.send(request, write)
   }
 
@@ -202,18 +204,18 @@ package enum DynamicProvisioning {
     env.api.store.get(StorageClass.self, ObjectKey("", claim.spec.storageClassName ?? ""))
   }
 
-  /// A provisioner comes to what it has to do. Returns false if there was nothing to do.
+  /// Handles a provisioner's timer. Returns false if there was nothing to do.
   package static func wake(
     _ wake: TimerReason, _ name: String, _ effects: inout Effects,
     _ env: inout some ProvisioningEnvironment
   ) -> Bool {
-    guard let place = provisioner(named: name, &env) else { return false }
+    guard let index = provisioner(named: name, &env) else { return false }
     switch wake {
-    case .provision(let key, let isReady): provision(key, isReady: isReady, place, &effects, &env)
+    case .provision(let key, let isReady): provision(key, isReady: isReady, index, &effects, &env)
     case .reconcile:
-      env.provisioners[place].isRetryDue = false
+      env.provisioners[index].isRetryDue = false
       resync(cause: effects.event, &env)
-    case .expand(let key): expand(key, place, &effects, env)
+    case .expand(let key): expand(key, index, &effects, env)
     case .reclaim(let key):
       guard let volume = env.api.store.get(PersistentVolume.self, key),
         volume.status.phase == "Released"
@@ -229,43 +231,46 @@ package enum DynamicProvisioning {
     return true
   }
 
+  /// Provisions a claim's volume in two steps. The first checks the claim and waits for the disk.
+  /// The second, with `isReady`, creates the PersistentVolume.
   private static func provision(
-    _ key: ObjectKey, isReady: Bool, _ place: Int, _ effects: inout Effects,
+    _ key: ObjectKey, isReady: Bool, _ index: Int, _ effects: inout Effects,
     _ env: inout some ProvisioningEnvironment
   ) {
     guard let claim = env.api.store.get(PersistentVolumeClaim.self, key) else { return }
     guard claim.spec.volumeName.isEmpty, let storageClass = storageClass(of: claim, env) else {
-      return env.provisioners[place].underWay.removeAll { $0 == claim.uid }
+      return env.provisioners[index].underWay.removeAll { $0 == claim.uid }
     }
-    func tell(_ reason: String, _ message: String, isWarning: Bool = false) {
+    func recordEvent(_ reason: String, _ message: String, isWarning: Bool = false) {
       let draft = EventDraft(object: claim, reason: reason, message: message, isWarning: isWarning)
-      env.provisioners[place].recorder.record(draft, &effects)
+      env.provisioners[index].recorder.record(draft, &effects)
     }
     guard isReady else {
-      tell("Provisioning", "External provisioner is provisioning volume for claim \"\(key.text)\"")
-      if let refusal = env.provisioners[place].refusal(of: claim) {
-        tell(
+      recordEvent(
+        "Provisioning", "External provisioner is provisioning volume for claim \"\(key.text)\"")
+      if let refusal = env.provisioners[index].refusal(of: claim) {
+        recordEvent(
           "ProvisioningFailed",
           "failed to provision volume with StorageClass \"\(storageClass.name)\": \(refusal.message)",
           isWarning: true)
         // A real provisioner retries with back-off, but would fail the same way; no retry is scheduled here.
         return
       }
-      // A disk is made and given its file system.
+      // Creating and formatting a disk takes time.
       return effects.wake(
-        .provisioner(env.provisioners[place].name), .provision(key, isReady: true),
-        after: .seconds(env.provisioners[place].disks == .sharedFolders ? 0 : 2))
+        .provisioner(env.provisioners[index].name), .provision(key, isReady: true),
+        after: .seconds(env.provisioners[index].disks == .sharedFolders ? 0 : 2))
     }
-    env.provisioners[place].underWay.removeAll { $0 == claim.uid }
+    env.provisioners[index].underWay.removeAll { $0 == claim.uid }
     let node =
       claim.metadata.annotations[VolumeBinder.selectedNode] ?? env.kubelets.names.first ?? ""
     var request = Request(.create, Catalog.volumes)
     request.body = .tree(
-      env.provisioners[place].volume(
+      env.provisioners[index].volume(
         for: claim, storageClass, on: env.api.store.get(Node.self, ObjectKey("", node))))
     request.user = .component("provisioner")
-    request.manager = env.provisioners[place].name
+    request.manager = env.provisioners[index].name
     effects.send(request, write)
-    tell("ProvisioningSucceeded", "Successfully provisioned volume pvc-\(claim.uid)")
+    recordEvent("ProvisioningSucceeded", "Successfully provisioned volume pvc-\(claim.uid)")
   }
 }

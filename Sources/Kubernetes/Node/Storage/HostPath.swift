@@ -10,7 +10,7 @@ struct HostPath {
     case blockDevice = "block device"
   }
 
-  /// Paths that every real node has and the model's file system leaves out.
+  /// Paths that every real node has and the simulated file system omits.
   private static let implied: [String: Kind] = [
     "/run/containerd/containerd.sock": .socket, "/var/run/containerd/containerd.sock": .socket,
     "/dev/sda": .blockDevice, "/dev/sda1": .blockDevice, "/dev/kmsg": .characterDevice,
@@ -46,6 +46,7 @@ struct HostPath {
     }
   }
 
+  /// True if the kubelet creates the path when it is missing.
   var isCreated: Bool { type.isEmpty || type.hasSuffix("OrCreate") }
 
   static func impliedKind(at path: String) -> Kind? {
@@ -53,7 +54,7 @@ struct HostPath {
     implied[path] ?? (path.hasPrefix("/usr/share/zoneinfo/") ? .file : nil)
   }
 
-  /// What a node has at a path; nil if nothing.
+  /// Returns the kind of file at a path on a node, or nil if there is none.
   static func kind(at path: String, _ view: FileView, _ disks: Disks) -> Kind? {
     let path = FilePath.absolute(path, in: "/")
     guard let found = try? view.find(path, disks) else { return impliedKind(at: path) }

@@ -3,28 +3,28 @@ import Resources
 import Simulation
 import Tree
 
-/// A program that makes volumes for the claims of its StorageClasses, and takes them away again.
+/// A program that creates and deletes volumes for the claims of its StorageClasses.
 package struct Provisioner: Sendable {
-  /// The disks that a program has to give.
+  /// The kind of storage that a provisioner provides.
   enum Disks: Hashable, Sendable {
-    /// Folders of the node that the first pod goes to.
+    /// Directories on the node that the claim's first pod is scheduled to.
     case nodeFolders
-    /// Folders of the only node.
+    /// Directories on the only node of a single-node cluster.
     case sharedFolders
-    /// Disks of a cloud, which follow their pod within a zone.
+    /// Cloud disks, which can move between the nodes of a zone.
     case cloud
   }
 
   static let localPath: String = "rancher.io/local-path"
   static let minikube: String = "k8s.io/minikube-hostpath"
 
-  /// The name that StorageClasses give.
+  /// The value of `provisioner` in a StorageClass.
   package let name: String
   let disks: Disks
-  /// The container that it runs in; nil for a cloud's, which runs out of sight.
+  /// The container that the provisioner runs in. Nil for the cloud's driver, which has no pod.
   package let place: ProcessContext.Place?
   var recorder: EventRecorder
-  /// Claims that it is at work for, by UID.
+  /// The UIDs of the claims that are being provisioned.
   var underWay: [String] = []
   var isRetryDue: Bool = false
 
@@ -48,7 +48,7 @@ package struct Provisioner: Sendable {
     hasCloud && name == "pd.csi.storage.gke.io"
   }
 
-  /// The setting for which a claim cannot have a volume, and the error; nil where it can.
+  /// Returns the unsupported setting and the error message if the claim cannot be provisioned.
   func refusal(of claim: Object<PersistentVolumeClaim>) -> (
     field: String, value: String?, message: String
   )? {
@@ -80,7 +80,7 @@ package struct Provisioner: Sendable {
     on node: Object<Node>?
   ) -> Value {
     let name = "pvc-" + claim.uid
-    let place = claim.namespace + "_" + claim.name
+    let claimPath = claim.namespace + "_" + claim.name
     var annotations: Value = ["pv.kubernetes.io/provisioned-by": .string(self.name)]
     var spec: Value = [
       "accessModes": .array(claim.spec.accessModes.map(Value.string)),
@@ -92,7 +92,7 @@ package struct Provisioner: Sendable {
     var reference = ObjectReference(claim)
     reference.fieldPath = ""
     spec["claimRef"] = reference.tree
-    func near(_ label: String) -> Value {
+    func nodeAffinity(_ label: String) -> Value {
       let value = node?.metadata.labels[label] ?? node?.name ?? ""
       return [
         "required": [
@@ -109,10 +109,10 @@ package struct Provisioner: Sendable {
     switch disks {
     case .nodeFolders:
       spec["hostPath"] = [
-        "path": .string("/opt/local-path-provisioner/\(name)_\(place)"),
+        "path": .string("/opt/local-path-provisioner/\(name)_\(claimPath)"),
         "type": "DirectoryOrCreate",
       ]
-      spec["nodeAffinity"] = near("kubernetes.io/hostname")
+      spec["nodeAffinity"] = nodeAffinity("kubernetes.io/hostname")
       annotations["local.path.provisioner/selected-node"] = .string(node?.name ?? "")
     case .sharedFolders:
       spec["hostPath"] = [
@@ -125,7 +125,7 @@ package struct Provisioner: Sendable {
         "volumeHandle": .string("disks/\(zone)/\(name)"),
       ]
       if node?.metadata.labels["topology.kubernetes.io/zone"] != nil {
-        spec["nodeAffinity"] = near("topology.kubernetes.io/zone")
+        spec["nodeAffinity"] = nodeAffinity("topology.kubernetes.io/zone")
       }
     }
     return [

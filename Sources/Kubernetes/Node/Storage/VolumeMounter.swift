@@ -20,7 +20,8 @@ package protocol MountEnvironment: VolumeEnvironment {
     -> FileView
 }
 
-/// Attaches and mounts the volumes of a pod that lie outside of it (`pkg/volume/util/operationexecutor`).
+/// Attaches and mounts a pod's external volumes, such as claims and hostPaths
+/// (`pkg/volume/util/operationexecutor`).
 package enum VolumeMounter {
   /// Adds the outcome for one volume of a pod that is about to start on a node.
   package static func mount(
@@ -256,7 +257,8 @@ package enum VolumeMounter {
     "driver name \(driver) not found in the list of registered CSI drivers"
   }
 
-  /// Checks a hostPath's type and creates it where the type says so; returns the error.
+  /// Checks a hostPath's type, creating the path if the type allows it. Returns the error message,
+  /// or nil on success.
   static func prepare(
     _ hostPath: HostPath, for pod: Object<Pod>, on node: String, _ env: inout some MountEnvironment
   ) -> String? {

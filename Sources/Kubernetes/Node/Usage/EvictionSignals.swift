@@ -56,9 +56,9 @@ package enum EvictionSignals {
     switch resource {
     case .memory:
       let container = env.runtimeContainer(at: place)
-      let standing =
+      let idle =
         container?.isRunning == true ? IdleUsage.of(container?.words.first ?? "") : nil
-      return max(ResourceUsage.usage(of: place, env).memory, (standing?.memory ?? 0) << 20)
+      return max(ResourceUsage.usage(of: place, env).memory, (idle?.memory ?? 0) << 20)
     case .disk: return env.files.bytes(below: "", of: DiskName.layer(place))
     case .processes: return Int64(env.programs(at: place).count + env.servers(at: place).count)
     }

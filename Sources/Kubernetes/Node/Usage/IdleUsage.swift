@@ -1,8 +1,8 @@
-/// The share of a machine that a program uses while nobody asks anything of it, as it is seen on small clusters.
+/// The resources that a program uses while idle, as observed on small clusters.
 struct IdleUsage {
-  /// Thousandths of a processor.
+  /// In millicores.
   let cpu: Int64
-  /// Megabytes of memory.
+  /// In mebibytes.
   let memory: Int64
 
   private static let programs: [(name: String, use: IdleUsage)] = [

@@ -8,7 +8,7 @@ package enum LocalStorageLimits {
   /// The period of the kubelet's eviction manager.
   package static let evictionPeriod: Milliseconds = .seconds(10)
 
-  /// The kubelet's words for the first limit that a pod is over.
+  /// Returns the eviction message for the first limit that a pod exceeds, or nil.
   package static func excess(of pod: Object<Pod>, _ uid: String, on node: String, _ files: Disks)
     -> String?
   {
@@ -21,9 +21,9 @@ package enum LocalStorageLimits {
     }
     let containers = pod.spec.containers
     let limits = containers.map { $0.resources.limits["ephemeral-storage"] }
-    let given = limits.compactMap { $0 }
-    guard let first = given.first else { return nil }
-    let total = given.dropFirst().reduce(first, +)
+    let setLimits = limits.compactMap { $0 }
+    guard let first = setLimits.first else { return nil }
+    let total = setLimits.dropFirst().reduce(first, +)
     let layers = containers.map {
       files.bytes(below: "", of: DiskName.layer(.container(node: node, pod: uid, name: $0.name)))
     }

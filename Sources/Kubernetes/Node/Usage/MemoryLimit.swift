@@ -3,7 +3,7 @@ package enum MemoryLimit {
   package typealias Shortage = (used: Int64, limit: Int64)
 
   /// A server can give up half of its idle memory, but no more than this.
-  private static let mostReclaimed: Int64 = 64 << 20
+  private static let maximumReclaimed: Int64 = 64 << 20
 
   /// Shrinks the container's servers as needed. Returns the shortage if that is not enough.
   package static func fit(_ place: Place, _ env: inout some UsageEnvironment) -> Shortage? {
@@ -15,7 +15,7 @@ package enum MemoryLimit {
     for (index, server) in servers.enumerated() {
       let idle: Int64 = max(server.server.memory, (IdleUsage.of(server.name)?.memory ?? 0) << 20)
       used += idle - server.memory
-      let reclaimed: Int64 = max(0, min(used - target, idle / 2, mostReclaimed))
+      let reclaimed: Int64 = max(0, min(used - target, idle / 2, maximumReclaimed))
       used -= reclaimed
       servers[index].reducedMemory = reclaimed > 0 ? idle - reclaimed : nil
       if servers[index].reducedMemory != server.reducedMemory {

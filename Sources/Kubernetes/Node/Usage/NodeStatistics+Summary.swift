@@ -42,7 +42,7 @@ extension NodeStatistics {
     ]
     var memory: Value = ["time": Time(now).tree]
     if let limit { memory["availableBytes"] = .int(max(0, limit -| usage.memory)) }
-    // The model has no page cache, so these are equal.
+    // The page cache is not simulated, so these are equal.
     for key in ["usageBytes", "workingSetBytes", "rssBytes"] { memory[key] = .int(usage.memory) }
     tree["memory"] = memory
   }

@@ -64,12 +64,12 @@ extension NodeStatistics {
         pod: worker.pod, containers: running.map { entry(of: $0, in: worker, on: node, env) })
     }
     let capacity = env.api.store.get(Node.self, ObjectKey("", node))?.status.capacity
-    let own = ResourceUsage.systemUsage(of: node, env)
+    let system = ResourceUsage.systemUsage(of: node, env)
     let time = IdleUsage.node.cpu *| env.now.milliseconds +| programTime(at: .host(node), env)
     return NodeStatistics(
       name: node, now: env.now, cores: capacity?["cpu"]?.value ?? 0,
       memoryCapacity: capacity?["memory"]?.value ?? 0, disk: ResourceUsage.diskSpace(of: node, env),
-      system: CgroupUsage(nanocores: own.cpu, microseconds: time, memory: own.memory),
+      system: CgroupUsage(nanocores: system.cpu, microseconds: time, memory: system.memory),
       pods: pods.sorted { $0.pod.key < $1.pod.key })
   }
 
@@ -78,14 +78,14 @@ extension NodeStatistics {
     _ env: some UsageEnvironment
   ) -> ContainerEntry {
     let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: container.name)
-    let share = env.runtime.cpuShares[place] ?? CPUQuota()
-    let serving = min(share.rate(at: env.now.microseconds), 1_000_000_000) * 1_000
+    let quota = env.runtime.cpuShares[place] ?? CPUQuota()
+    let serving = min(quota.rate(at: env.now.microseconds), 1_000_000_000) * 1_000
     let current = ResourceUsage.containerUsage(at: place, serving: serving, env)
     let startedAt = container.startedAt ?? env.now
     let age = (env.now - startedAt).count
-    let standing = IdleUsage.of(env.runtimeContainer(at: place)?.words.first ?? "")?.cpu ?? 0
+    let idleMillicores = IdleUsage.of(env.runtimeContainer(at: place)?.words.first ?? "")?.cpu ?? 0
     let limit = ResourceUsage.processorLimit(of: place, env)
-    let time = standing *| age +| share.total +| programTime(at: place, env)
+    let time = idleMillicores *| age +| quota.total +| programTime(at: place, env)
     let id = container.containerID.replacing("containerd://", with: "")
     return ContainerEntry(
       name: container.name, image: ImageName(container.image).normalized, id: id,

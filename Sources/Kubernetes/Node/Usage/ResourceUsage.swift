@@ -19,8 +19,8 @@ package enum ResourceUsage {
   /// The memory of a small program such as a shell, in bytes.
   package static let programMemory: Int64 = 1 << 20
   /// The largest simulated hardware. These bounds keep sums and percentages of usage within 64 bits.
-  private static let mostBytes: Int64 = 1 << 50
-  private static let mostCores: Int64 = 8192
+  private static let maximumBytes: Int64 = 1 << 50
+  private static let maximumCores: Int64 = 8192
 
   /// The usage of a container's programs: CPU in millicores, memory in bytes.
   package static func usage(of place: ProcessContext.Place, _ env: some UsageEnvironment) -> (
@@ -42,16 +42,17 @@ package enum ResourceUsage {
     -> Int64
   {
     if let limit = env.runtime.standaloneContainer(at: place)?.spec.memory, limit > 0 {
-      return min(limit, mostBytes)
+      return min(limit, maximumBytes)
     }
     guard case .container(let node, _, _) = place else { return 64 << 30 }
     if let limit = limit("memory", at: place, env)?.value, limit > 0 {
-      return min(limit, mostBytes)
+      return min(limit, maximumBytes)
     }
     return capacity("memory", of: node, env) ?? 8 << 30
   }
 
-  /// A pod container's limit, without the search for its image that a `ContainerView` needs.
+  /// Returns a pod container's limit without building a `ContainerView`, which would look up the
+  /// image.
   private static func limit(_ resource: String, at place: Place, _ env: some UsageEnvironment)
     -> Quantity?
   {
@@ -68,15 +69,15 @@ package enum ResourceUsage {
     let machine: Object<Node>? =
       env.kubelets[node]?.reports.machine ?? env.api.store.get(Node.self, ObjectKey("", node))
     guard let amount = machine?.status.capacity[resource] else { return nil }
-    return min(max(0, amount.clampedValue), resource == "cpu" ? mostCores : mostBytes)
+    return min(max(0, amount.clampedValue), resource == "cpu" ? maximumCores : maximumBytes)
   }
 
-  /// Thousandths of a processor that a container may use; nil for no limit.
+  /// A container's CPU limit in millicores, or nil for no limit.
   package static func processorLimit(of place: ProcessContext.Place, _ env: some UsageEnvironment)
     -> Int64?
   {
     guard let limit = limit("cpu", at: place, env)?.milliValue, limit > 0 else { return nil }
-    // No machine has more than a thousand of them.
+    // Cap the limit at 1,000 cores.
     return min(limit, 1_000_000)
   }
 
@@ -88,7 +89,7 @@ package enum ResourceUsage {
     return containerUsage(at: place, running: program, serving: serving, env)
   }
 
-  /// The same for a caller that knows the first word of the container's command.
+  /// Like `containerUsage(at:serving:_:)`, for a caller that already knows the container's program.
   package static func containerUsage(
     at place: ProcessContext.Place, running program: String, serving: Int64,
     _ env: some UsageEnvironment
@@ -96,9 +97,9 @@ package enum ResourceUsage {
     let current = usage(of: place, env)
     var cpu = min(current.cpu, 1_000_000) * 1_000_000 + serving
     var memory = current.memory
-    if let standing = IdleUsage.of(program) {
-      cpu += standing.cpu * 1_000_000
-      memory = max(memory, min(standing.memory << 20, memoryLimit(of: place, env)))
+    if let idle = IdleUsage.of(program) {
+      cpu += idle.cpu * 1_000_000
+      memory = max(memory, min(idle.memory << 20, memoryLimit(of: place, env)))
     }
     if let limit = processorLimit(of: place, env) { cpu = min(cpu, limit * 1_000_000) }
     return (cpu, memory)
@@ -108,14 +109,15 @@ package enum ResourceUsage {
   package static func systemUsage(of node: String, _ env: some UsageEnvironment) -> (
     cpu: Int64, memory: Int64
   ) {
-    let own = usage(of: .host(node), env)
+    let hostPrograms = usage(of: .host(node), env)
     return (
-      (IdleUsage.node.cpu + min(own.cpu, 1_000_000)) * 1_000_000,
-      IdleUsage.node.memory << 20 + own.memory
+      (IdleUsage.node.cpu + min(hostPrograms.cpu, 1_000_000)) * 1_000_000,
+      IdleUsage.node.memory << 20 + hostPrograms.memory
     )
   }
 
-  /// Size and use of a node's disk in bytes: its system, and its images twice (packed and unpacked).
+  /// The size and usage of a node's disk in bytes. The usage is 2 GiB for the system plus three
+  /// times the images' download size, for their packed and unpacked copies.
   package static func diskSpace(of node: String, _ env: some UsageEnvironment) -> (
     size: Int64, used: Int64
   ) {
@@ -126,7 +128,7 @@ package enum ResourceUsage {
 }
 
 extension ImageRegistry {
-  /// The bytes of a node's images as they come over the network.
+  /// The total compressed size of a node's images, in bytes.
   package func bytes(of kubelet: Kubelet) -> Int64 {
     kubelet.images.map { $0 }.sortedByBytes().reduce(0) { $0 + (find($1)?.size ?? 0) }
   }

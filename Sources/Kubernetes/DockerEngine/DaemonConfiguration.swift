@@ -8,7 +8,7 @@ package enum DaemonConfiguration {
   package static let limitations = LimitationTable(
     "Docker Engine settings", in: .docker, values: ["path": path])
 
-  /// Reports the settings of a machine's file when dockerd starts.
+  /// Reports, when dockerd starts, that the settings in a machine's file are not simulated.
   static func report(on host: String, _ env: inout some DockerEnvironment) {
     guard case .node(let file)? = env.files[DiskName.machine(host), path], let text = file.text,
       !text.allSatisfy(\.isWhitespace)

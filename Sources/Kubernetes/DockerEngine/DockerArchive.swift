@@ -2,7 +2,8 @@ import Files
 import Resources
 import Tree
 
-/// Images as the archive that `docker save` writes: an OCI layout with a `manifest.json` for `docker load`.
+/// Writes and reads the archive of `docker save`: an OCI layout with a `manifest.json` for
+/// `docker load`.
 enum DockerArchive {
   fileprivate static let baseName = "org.opencontainers.image.base.name"
 
@@ -48,11 +49,11 @@ enum DockerArchive {
       result.entries.append(TarArchive.Entry(path, FileNode(.text(text))))
     }
     for name in blobs.keys.sortedByBytes() { add("blobs/sha256/" + name, blobs[name] ?? "") }
-    let whole: Value = [
+    let imageIndex: Value = [
       "schemaVersion": 2, "mediaType": "application/vnd.oci.image.index.v1+json",
       "manifests": .array(index),
     ]
-    add("index.json", whole.json())
+    add("index.json", imageIndex.json())
     add("manifest.json", Value.array(manifests).json())
     add("oci-layout", "{\"imageLayoutVersion\":\"1.0.0\"}")
     return result.text
@@ -79,7 +80,7 @@ enum DockerArchive {
     ]
   }
 
-  /// A removed file is there as `.wh.NAME`.
+  /// Archives a layer's files. A deleted file becomes a whiteout entry, `.wh.NAME`.
   private static func archive(of layer: DockerLayer) -> TarArchive {
     TarArchive(
       layer.files.all(below: "").map { path, entry in
@@ -109,7 +110,7 @@ enum DockerArchive {
     }
     let index = json("index.json")?["manifests"]?.array ?? []
     var found: [(image: DockerImage, tags: [String])] = []
-    for (place, manifest) in manifests.enumerated() {
+    for (position, manifest) in manifests.enumerated() {
       let path = manifest["Config"]?.string ?? ""
       guard let configuration = json(path) else {
         return .failure(DockerArchiveError(text: "open \(path): no such file or directory"))
@@ -128,7 +129,8 @@ enum DockerArchive {
         return layer
       }
       let base =
-        index.indices.contains(place) ? index[place]["annotations"]?[baseName]?.string ?? "" : ""
+        index.indices.contains(position)
+        ? index[position]["annotations"]?[baseName]?.string ?? "" : ""
       let image = DockerImage(
         layers: layers, DockerImageConfiguration(tree: configuration["config"] ?? [:]), base: base)
       found.append((image, (manifest["RepoTags"]?.array ?? []).compactMap(\.string)))
@@ -155,7 +157,7 @@ enum DockerArchive {
 }
 
 extension DockerImage {
-  /// True for an archive of images that a real engine has saved; the model cannot run their programs.
+  /// True for an archive that a real Docker engine saved. Its programs cannot be simulated.
   package static func isForeignArchive(_ text: String) -> Bool {
     let entries = TarArchive(parsing: text)?.entries ?? []
     let index = entries.first { $0.path.trimmingPrefix("./") == "index.json" }?.node.text ?? ""
@@ -164,13 +166,13 @@ extension DockerImage {
   }
 }
 
-/// Why an archive holds no images.
+/// Why an archive cannot be loaded.
 struct DockerArchiveError: Error, Hashable { let text: String }
 
 extension DockerEngine {
   func save(_ names: [String]) -> DockerResponse {
     var chosen: [(image: DockerImage, tags: [String])] = []
-    // A repository without a tag stands for all of its tags.
+    // A repository without a tag selects all of its tags.
     let tagged = names.flatMap { name -> [String] in
       let repository = FamiliarName.repository(ImageName(name))
       let tags = images.flatMap(\.tags).filter {
@@ -180,10 +182,10 @@ extension DockerEngine {
       return hasTag || tags.isEmpty ? [name] : tags
     }
     for name in tagged {
-      guard let place = image(name) else {
+      guard let index = image(name) else {
         return .failure(404, "reference does not exist")
       }
-      let image = images[place]
+      let image = images[index]
       let tag = FamiliarName.text(name)
       // An ID alone saves the image without its names.
       let tags = image.tags.contains(tag) ? [tag] : []

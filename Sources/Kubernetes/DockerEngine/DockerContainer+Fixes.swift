@@ -2,7 +2,8 @@ import Messages
 import Tree
 
 extension DockerContainer {
-  /// How to give the container a setting: a key of its Compose service, or else a flag of `docker run`.
+  /// Returns advice on how to apply a setting: as a key of the container's Compose service, or else
+  /// as a flag of `docker run`.
   package func fix(_ value: String, flag: String, key: String) -> Text {
     guard let service = composeService else {
       return Text("Re-create it with \(flag) \(value)", "用 \(flag) \(value) 重新创建它")

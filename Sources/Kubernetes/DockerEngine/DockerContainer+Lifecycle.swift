@@ -3,14 +3,14 @@ import Messages
 
 // Why dockerd killed, restarted or did not restart a container.
 extension DockerContainer {
-  /// A stop that has sent its signal.
+  /// A `docker stop` whose signal has been sent.
   struct Stop: Hashable, Sendable {
     let signal: String
     let seconds: Int64
     var hasTimedOut: Bool = false
   }
 
-  /// Why its last stop took the whole grace period.
+  /// Explains why the last stop used the whole grace period and ended in SIGKILL.
   package func reasonForKill(on host: String) -> Reason? {
     guard let stop, stop.hasTimedOut, stop.seconds > 0 else { return nil }
     let isShell: Bool =
@@ -25,18 +25,20 @@ extension DockerContainer {
     // A loop runs in the shell itself, so there is no program to exec.
     let isLoop: Bool = line.last?.split { $0.isWhitespace || $0 == ";" }.last == "done"
     let fix: Text =
-      isShell && isLoop
-      ? Text(
-        "Put `trap exit \(stop.signal)` before the loop and keep its commands short, or use "
-          + option,
-        "在循环前加上 `trap exit \(stop.signal)` 并避免耗时长的命令，或使用 " + option)
-      : isShell
-        ? Text(
+      if isShell && isLoop {
+        Text(
+          "Put `trap exit \(stop.signal)` before the loop and keep its commands short, or use "
+            + option,
+          "在循环前加上 `trap exit \(stop.signal)` 并避免耗时长的命令，或使用 " + option)
+      } else if isShell {
+        Text(
           "Start the program with exec or the exec form, because a shell doesn't forward signals, or use "
             + option, "shell 不转发信号，请用 exec 或 exec 形式启动程序，或使用 " + option)
-        : Text(
+      } else {
+        Text(
           "Handle SIG\(stop.signal) in the program, or use " + option,
           "在程序中处理 SIG\(stop.signal)，或使用 " + option)
+      }
     return Reason(
       .container(Place(container: id, on: host)), .applies(.command),
       Text(
@@ -47,7 +49,7 @@ extension DockerContainer {
       severity: .remark, fix: order.usesInit ? nil : fix)
   }
 
-  /// What its restart policy did about its last exit.
+  /// Explains what the restart policy did after the container's last exit.
   package func restartDecision(on host: String) -> Reason? {
     let policy: DockerRestart.Policy = limits.restart.policy
     let sentence: Text

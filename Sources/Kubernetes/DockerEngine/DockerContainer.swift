@@ -2,16 +2,17 @@ import Resources
 import Simulation
 import Tree
 
-/// The options of `docker run` for one container; what they leave out, its image says.
+/// The options of `docker run` or `docker create`. The image supplies the defaults.
 package struct DockerCreateOptions: Hashable, Sendable {
   package var name = ""
-  /// As it was asked for: a name, or the beginning of an ID.
+  /// The image as it was requested: a name or an ID prefix.
   package var image = ""
   package var command: [String] = []
-  /// Replaces the image's; nil keeps it, an empty list clears it.
+  /// Overrides the image's entrypoint. Nil keeps it, and an empty list clears it.
   package var entrypoint: [String]?
   package var environment: [String] = []
   package var labels = StringMap()
+  /// The working directory.
   package var folder = ""
   package var user = ""
   package var hostName = ""
@@ -29,6 +30,7 @@ package struct DockerCreateOptions: Hashable, Sendable {
   package var otherNetworks: [DockerEndpoint] = []
   package var aliases: [String] = []
   package var address = ""
+  /// `--rm`.
   package var isRemovedAtEnd = false
   package var isReadOnly = false
   package var isPrivileged = false
@@ -61,21 +63,22 @@ package struct DockerCreateOptions: Hashable, Sendable {
   package init() {}
 }
 
-/// A container's limits and its restart rule: all that `docker update` can change.
+/// The settings that `docker update` can change: resource limits and the restart policy.
 package struct DockerLimits: Hashable, Sendable {
   /// Bytes; 0 for no limit.
   package var memory: Int64 = 0
   /// Bytes of memory and swap together; 0 for twice the memory, -1 for no limit.
   package var swap: Int64 = 0
-  /// Thousandths of a processor; 0 for no limit.
+  /// In thousandths of a CPU, or 0 for no limit.
   package var cpu: Int64 = 0
   package var restart = DockerRestart()
 
   package init() {}
 }
 
-/// A port of the host that leads to one of the container (`-p 8080:80`).
+/// A published port, such as `-p 8080:80`.
 package struct DockerPort: Hashable, Sendable {
+  /// The host address to bind. Empty for all addresses.
   package var address = ""
   /// 0 lets the engine choose.
   package var host: UInt16
@@ -98,7 +101,7 @@ package struct DockerPort: Hashable, Sendable {
   }
 }
 
-/// The rule by which dockerd starts a container again when it has ended (`--restart`).
+/// A container's restart policy (`--restart`).
 package struct DockerRestart: Hashable, Sendable {
   package enum Policy: String, Hashable, Sendable {
     case no, always
@@ -113,7 +116,7 @@ package struct DockerRestart: Hashable, Sendable {
   package init() {}
 }
 
-/// A container's place in a network.
+/// A container's attachment to a network.
 package struct DockerEndpoint: Hashable, Sendable {
   /// The network's name.
   package var network: String
@@ -141,15 +144,16 @@ package struct DockerContainer: Hashable, Sendable {
   package let id: String
   package var name: String
   package let created: Instant
+  /// The options that the container was created with.
   package let order: DockerCreateOptions
-  /// Those of the order, and what was changed since.
+  /// The limits from `order`, with any changes by `docker update`.
   package var limits = DockerLimits()
   package let imageID: String
-  /// The image's configuration with the order's over it.
+  /// The image's configuration, overridden by `order`.
   package let configuration: DockerImageConfiguration
   package var state = State.created
   package var exitCode: Int32 = 0
-  /// The runtime's message where the container could not be started.
+  /// The runtime's error message if the container could not start.
   package var problem = ""
   /// Why the engine refused its last start.
   var refusal: Reason?
@@ -157,9 +161,11 @@ package struct DockerContainer: Hashable, Sendable {
   package var startedAt: Instant?
   package var finishedAt: Instant?
   package var restarts = 0
-  /// Milliseconds before the next start.
+  /// The current restart back-off in milliseconds, or -1 while `docker restart` is stopping the
+  /// container.
   var delay: Int64 = 0
-  /// Somebody stopped it: `unless-stopped` and `always` leave it alone until the next start.
+  /// True if the container was stopped manually, which suspends its restart policy until the next
+  /// start.
   package var wasStopped = false
   /// Ctrl-C or dockerd's shutdown ended its run. Unlike a stop, this leaves the restart policy on.
   var wasInterrupted: Bool = false
@@ -167,7 +173,7 @@ package struct DockerContainer: Hashable, Sendable {
   var stop: Stop?
   var endedWithDaemon: Bool = false
   var startedWithDaemon: Bool = false
-  /// Nil where nothing is checked.
+  /// Nil if the container has no health check or is not running.
   package var health: DockerHealth?
   package var endpoints: [DockerEndpoint] = []
   package var ports: [DockerPort] = []
@@ -179,7 +185,7 @@ package struct DockerContainer: Hashable, Sendable {
   /// The host name of the machine or container whose network it shares.
   var sharedHostName: String?
 
-  /// Twelve digits, as lists show it, and its host name where the order has none.
+  /// The first 12 hex digits of the ID, which are also the default host name.
   package var shortID: String { String(id.prefix(12)) }
   package var hostName: String {
     order.hostName.isEmpty ? sharedHostName ?? shortID : order.hostName
@@ -190,7 +196,7 @@ package struct DockerContainer: Hashable, Sendable {
     return names.contains(hostName) ? names : names + [hostName]
   }
   package var isRunning: Bool { state == .running || state == .paused }
-  /// The words that it runs.
+  /// The command line.
   package var line: [String] { configuration.entrypoint + configuration.command }
 }
 

@@ -1,13 +1,13 @@
 import Files
 import Simulation
 
-// The containers of engines as their machines run them.
+// Runs an engine's containers on its machine's container runtime.
 extension DockerDaemon {
   static func start(
     _ container: DockerContainer, on host: String, cause: EventID,
     _ env: inout some DockerEnvironment
   ) {
-    guard let place = env.docker.engineIndex(on: host) else { return }
+    guard let engineIndex = env.docker.engineIndex(on: host) else { return }
     for endpoint in container.endpoints {
       DockerNetworking.plug(container, endpoint, on: host, cause: cause, &env)
     }
@@ -23,16 +23,17 @@ extension DockerDaemon {
       if problem == nil {
         let spec = try containerSpec(for: container, on: host, env)
         makeWorkingDirectory(of: spec, &env)
-        env.recordDatabaseSetup(of: container, on: place)
+        env.recordDatabaseSetup(of: container, on: engineIndex)
         problem = env.startContainer(spec, cause: cause).map { $0 + ": unknown" }
       }
     } catch {
       problem = error.text
       status = 128
       if container.order.groups.isEmpty,
-        let index = env.docker.engines[place].container(container.id)
+        let index = env.docker.engines[engineIndex].container(container.id)
       {
-        env.docker.engines[place].containers[index].refusal = .unknownUser(of: container, on: host)
+        env.docker.engines[engineIndex].containers[index].refusal = .unknownUser(
+          of: container, on: host)
       }
     }
     DockerNetworking.publish(on: host, cause: cause, &env)
@@ -45,8 +46,8 @@ extension DockerDaemon {
     for endpoint in container.endpoints {
       DockerNetworking.unplug(container, endpoint, on: host, cause: cause, &env)
     }
-    env.docker.engines[place].failed(container.id, problem, status: status, at: env.now)
-    env.keepReasons(ofTemporary: container.id, on: place)
+    env.docker.engines[engineIndex].failed(container.id, problem, status: status, at: env.now)
+    env.keepReasons(ofTemporary: container.id, on: engineIndex)
     if container.order.isRemovedAtEnd {
       env.scheduleWake(
         .remove(container: container.id), on: host, afterMicroseconds: 50_000,
@@ -79,7 +80,8 @@ extension DockerDaemon {
     return spec
   }
 
-  /// A container as its machine's runtime is to run it.
+  /// Builds the spec from which the runtime runs a container. Throws if its user or group does not
+  /// exist.
   static func containerSpec(
     for container: DockerContainer, on host: String, _ env: some DockerEnvironment
   ) throws(AccountProblem) -> ContainerSpec {
@@ -89,10 +91,10 @@ extension DockerDaemon {
     if container.line.count > 1 { spec.script = container.line[0] }
     spec.mounts = mounts(of: container, on: host, env)
     let accounts = accounts(of: spec, env)
-    let who = try accounts.find(container.configuration.user)
-    var groups = who.user.groups
+    let account = try accounts.find(container.configuration.user)
+    var groups = account.user.groups
     for name in container.order.groups { groups.append(try accounts.find(":" + name).user.group) }
-    spec.user = FileUser(user: who.user.user, group: who.user.group, groups: groups)
+    spec.user = FileUser(user: account.user.user, group: account.user.group, groups: groups)
     spec.user.bounds = Capabilities(
       adding: container.order.addedCapabilities, dropping: container.order.droppedCapabilities,
       isPrivileged: container.order.isPrivileged)
@@ -102,7 +104,7 @@ extension DockerDaemon {
     if container.order.hasTerminal, spec.variables["TERM"] == nil {
       spec.variables["TERM"] = "xterm"
     }
-    if spec.variables["HOME"] == nil { spec.variables["HOME"] = who.home }
+    if spec.variables["HOME"] == nil { spec.variables["HOME"] = account.home }
     let folder = container.configuration.folder
     spec.folder = FilePath.absolute(folder.isEmpty ? "/" : folder, in: "/")
     spec.hostName = container.hostName
@@ -134,7 +136,8 @@ extension DockerDaemon {
       running.spec, isServer: running.isServer, at: running.startedAt ?? env.now)
   }
 
-  /// `/etc/resolv.conf`. Only user-defined networks have the embedded server, whose upstream `--dns` sets.
+  /// Returns the container's `/etc/resolv.conf`. Only user-defined networks have the embedded DNS
+  /// server, and there `--dns` sets that server's upstream.
   private static func resolverFile(
     of container: DockerContainer, _ env: some DockerEnvironment
   ) -> String {
@@ -154,14 +157,14 @@ extension DockerDaemon {
     return Lines.join(lines)
   }
 
-  /// The users and groups of a container's own files.
+  /// Reads the users and groups from a container's root file system.
   private static func accounts(of spec: ContainerSpec, _ env: some DockerEnvironment) -> Accounts {
     let view = FileView([spec.rootMount])
     func text(_ path: String) -> String { (try? view.find(path, env.files))?.node.text ?? "" }
     return Accounts(passwd: text("/etc/passwd"), group: text("/etc/group"))
   }
 
-  /// A container that an engine has made and nobody has started yet; its files are there already.
+  /// Returns the spec of a container that may never have started, so that its files can be read.
   package static func createdContainer(
     at place: ProcessContext.Place, _ env: some DockerEnvironment
   ) -> ContainerSpec? {
@@ -171,7 +174,7 @@ extension DockerDaemon {
     return try? containerSpec(for: container, on: host, env)
   }
 
-  /// A container's main program has ended.
+  /// Handles the exit of a container's main program.
   package static func containerExited(
     _ id: String, on host: String, _ status: Int32, isOutOfMemory: Bool, cause: EventID?,
     _ env: inout some DockerEnvironment

@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-// Health checks are programs of dockerd's own in its containers.
+// Runs health checks as processes in their containers.
 extension DockerDaemon {
   static func startHealthCheck(
     of id: String, startedAt: Instant, on engine: Int, cause: EventID,
@@ -25,34 +25,35 @@ extension DockerDaemon {
       afterMicroseconds: check.timeout.count *| 1000, cause: cause)
   }
 
-  /// A check has ended by itself; false where no engine had it made.
+  /// Handles the exit of a health check. Returns false if the process is not in a Docker container.
   package static func healthCheckExited(
     _ pid: Int, _ status: Int32, cause: EventID?, _ env: inout some DockerEnvironment
   ) -> Bool {
     let process = env.status(ofProcess: pid)
     guard case .container(let host, "", let id) = process.place else { return false }
-    take(
+    recordResult(
       id, status, env.output(ofProcess: pid), since: process.startedAt, on: host,
       cause, &env)
     return true
   }
 
-  /// A check that is still at work when its time is over counts as failed, and is killed.
+  /// Handles a health check's timeout. A check that is still running is killed and counts as
+  /// failed.
   static func endHealthCheck(
     of id: String, _ pid: Int, on host: String, cause: EventID, _ env: inout some DockerEnvironment
   ) {
     guard env.status(ofProcess: pid).isRunning,
-      let engine = env.docker.engine(on: host), let place = engine.container(id),
-      let check = engine.containers[place].configuration.health
+      let engine = env.docker.engine(on: host), let index = engine.container(id),
+      let check = engine.containers[index].configuration.health
     else { return }
     let printed = env.output(ofProcess: pid)
     env.kill(pid, cause: cause)
     let time = GoDuration(nanoseconds: check.timeout.count *| 1_000_000).text
     let text = "Health check exceeded timeout (\(time))" + (printed.isEmpty ? "" : ": " + printed)
-    take(id, -1, text, since: env.status(ofProcess: pid).startedAt, on: host, cause, &env)
+    recordResult(id, -1, text, since: env.status(ofProcess: pid).startedAt, on: host, cause, &env)
   }
 
-  private static func take(
+  private static func recordResult(
     _ id: String, _ status: Int32, _ output: String, since start: Instant, on host: String,
     _ cause: EventID?, _ env: inout some DockerEnvironment
   ) {

@@ -3,9 +3,10 @@ import Hashing
 import Simulation
 import Tree
 
-// Images that are made of files: of a container's, or of an archive's.
+// Requests that need a container's files: `docker commit`, `export`, `import` and `diff`.
 extension DockerDaemon {
-  /// Answers what needs the files of containers; nil for all other requests. Reports pulls from outside the catalogue.
+  /// Handles a request that needs a container's files, and returns nil for any other. It also
+  /// reports notes about unknown or mistyped images.
   static func answerByFiles(
     _ request: DockerRequest, _ engine: Int, _ env: inout some DockerEnvironment
   ) -> DockerResponse? {
@@ -17,15 +18,15 @@ extension DockerDaemon {
     default: break
     }
     return switch request {
-    case .commit(let name, let note): commit(name, note, on: engine, &env)
+    case .commit(let name, let options): commit(name, options, on: engine, &env)
     case .export(let name): export(name, on: engine, env)
-    case .importFiles(let text, let note): importFiles(text, note, on: engine, &env)
+    case .importFiles(let text, let options): importFiles(text, options, on: engine, &env)
     default: nil
     }
   }
 
   private static func commit(
-    _ name: String, _ note: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
+    _ name: String, _ options: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
   ) -> DockerResponse {
     guard let index = env.docker.engines[engine].container(name) else {
       return DockerEngine.missing(name)
@@ -50,26 +51,27 @@ extension DockerDaemon {
     layer.size = DockerLayer.size(of: layer.files)
     layer.createdBy = container.configuration.command.joined(separator: " ")
     layer.digest = "sha256:" + SHA256.hex(of: container.id + String(env.now.microseconds))
-    return keep(
-      layer, over: image.layers, note.configuration ?? container.configuration, note,
+    return addImage(
+      layer, over: image.layers, options.configuration ?? container.configuration, options,
       base: image.base, on: engine, &env)
   }
 
-  private static func keep(
+  private static func addImage(
     _ layer: DockerLayer, over layers: [DockerLayer], _ configuration: DockerImageConfiguration,
-    _ note: DockerCommit, base: String, on engine: Int, _ env: inout some DockerEnvironment
+    _ options: DockerCommit, base: String, on engine: Int, _ env: inout some DockerEnvironment
   ) -> DockerResponse {
     var layer = layer
     layer.created = env.now.unixSeconds
-    layer.comment = note.comment
-    layer.author = note.author
+    layer.comment = options.comment
+    layer.author = options.author
     let image = DockerImage(layers: layers + [layer], configuration, base: base)
-    return env.docker.engines[engine].add(image, tags: note.tag.isEmpty ? [] : [note.tag])
+    return env.docker.engines[engine].add(image, tags: options.tag.isEmpty ? [] : [options.tag])
   }
 
   // MARK: Archives
 
-  /// All files of a container but those of its volumes; a remark tells which image the programs come from.
+  /// Archives a container's files, excluding its volumes. The archive's comment names the image
+  /// that provides the programs.
   private static func export(
     _ name: String, on engine: Int, _ env: some DockerEnvironment
   ) -> DockerResponse {
@@ -99,7 +101,7 @@ extension DockerDaemon {
   }
 
   private static func importFiles(
-    _ text: String, _ note: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
+    _ text: String, _ options: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
   ) -> DockerResponse {
     guard let archive = TarArchive(parsing: text) else {
       return .failure(500, "archive/tar: invalid tar header")
@@ -110,13 +112,14 @@ extension DockerDaemon {
     }
     layer.size = DockerLayer.size(of: layer.files)
     layer.digest = "sha256:" + SHA256.hex(of: text)
-    var note = note
-    if note.comment.isEmpty { note.comment = "Imported from -" }
-    return keep(
-      layer, over: [], note.configuration ?? DockerImageConfiguration(), note,
+    var options = options
+    if options.comment.isEmpty { options.comment = "Imported from -" }
+    return addImage(
+      layer, over: [], options.configuration ?? DockerImageConfiguration(), options,
       base: archive.comment, on: engine, &env)
   }
 
+  /// Returns the lines of `docker diff`: each added (A), changed (C) or deleted (D) path.
   package static func changes(at place: ProcessContext.Place, _ env: some DockerEnvironment)
     -> [String]
   {
@@ -128,18 +131,25 @@ extension DockerDaemon {
     }
     var image = spec.rootMount
     image.disk = nil
-    let below = FileView([image])
+    let imageView = FileView([image])
     var kinds: [String: Character] = [:]
-    for (path, entry) in env.files[DiskName.layer(place)]?.all(below: "") ?? [] where !path.isEmpty
-    {
+    for (path, entry) in env.files[DiskName.layer(place)]?.all(below: "") ?? []
+    where !path.isEmpty {
       let isMount = ["/etc/hosts", "/etc/hostname", "/etc/resolv.conf"].contains(path)
       if isMount || FilePath.isWithin(path, "/dev") || FilePath.isWithin(path, "/proc") { continue }
-      let wasThere = below.node(at: path, Disks()) != nil
+      let wasThere = imageView.node(at: path, Disks()) != nil
       if entry == .hidden, !wasThere { continue }
-      kinds[path] = entry == .hidden ? "D" : wasThere ? "C" : "A"
+      kinds[path] =
+        if entry == .hidden {
+          "D"
+        } else if wasThere {
+          "C"
+        } else {
+          "A"
+        }
       var folder = FilePath.split(path).folder
       while !folder.isEmpty {
-        if kinds[folder] == nil, below.node(at: folder, Disks()) != nil { kinds[folder] = "C" }
+        if kinds[folder] == nil, imageView.node(at: folder, Disks()) != nil { kinds[folder] = "C" }
         folder = FilePath.split(folder).folder
       }
     }

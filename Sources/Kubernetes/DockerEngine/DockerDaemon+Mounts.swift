@@ -3,7 +3,8 @@ import Messages
 
 // Volumes, bind mounts and tmpfs mounts of containers.
 extension DockerDaemon {
-  /// The copy of the real disk's files that bind mounts show below the workstation's own.
+  /// The disk that holds a copy of the real disk's files for bind mounts. It is layered under the
+  /// workstation's simulated files.
   package static let sharedDisk: String = DiskName.workstation + "/shared"
 
   static func share(
@@ -33,7 +34,7 @@ extension DockerDaemon {
     try? FileView([hostRoot(host, env)]).find(mount.source, env.files)
   }
 
-  /// Parents come before the mounts below them.
+  /// Returns a container's mounts, with each parent before the mounts inside it.
   static func mounts(
     of container: DockerContainer, on host: String, _ env: some DockerEnvironment
   ) -> [Mount] {
@@ -88,7 +89,8 @@ extension DockerDaemon {
     }
   }
 
-  /// Copies what the image has at each mount point into a volume that is empty (moby's `populateVolumes`).
+  /// Copies the image's files at each mount point into the volume, if that is empty (moby's
+  /// `populateVolumes`).
   static func populateVolumes(
     of container: DockerContainer, on host: String, _ env: inout some DockerEnvironment
   ) {
@@ -129,10 +131,10 @@ extension DockerDaemon {
         node = FileNode(.folder, changed: env.now.unixSeconds)
         env.files[disk, mount.source] = node.map { .node($0) }
       }
-      let below = mounts(of: container, on: host, env).filter {
+      let parentMounts = mounts(of: container, on: host, env).filter {
         $0.point != mount.target && FilePath.isWithin(mount.target, $0.point)
       }
-      let view = FileView([imageSpec(for: container, on: host, env).rootMount] + below)
+      let view = FileView([imageSpec(for: container, on: host, env).rootMount] + parentMounts)
       if let target = try? view.find(mount.target, env.files).node,
         target.isFolder != node?.isFolder
       {

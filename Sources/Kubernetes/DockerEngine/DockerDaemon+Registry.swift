@@ -2,7 +2,8 @@ import Files
 import Resources
 import Simulation
 
-// Registries that run in containers: `localhost:5000/name` leads to whatever publishes that port.
+// Registries that run in containers. `localhost:5000/name` refers to the container that publishes
+// that port.
 extension DockerDaemon {
   private static func localPort(of reference: String) -> UInt16? {
     let parts = ImageName(reference).repository.prefix { $0 != "/" }.split(separator: ":")
@@ -10,7 +11,7 @@ extension DockerDaemon {
     return UInt16(parts[1])
   }
 
-  /// Why an image can neither be pushed nor pulled: nothing answers at the port that its name has.
+  /// Returns the error for a push or pull if nothing listens on the local registry's port.
   static func registryProblem(
     _ request: DockerRequest, on host: String, _ env: some DockerEnvironment
   ) -> DockerResponse? {
@@ -29,7 +30,7 @@ extension DockerDaemon {
     )
   }
 
-  /// A registry keeps what is pushed to it among its own files.
+  /// Writes a pushed image's tag into the files of the registry's container.
   static func store(
     _ image: DockerImage, as reference: String, on host: String, _ env: inout some DockerEnvironment
   ) {

@@ -4,7 +4,7 @@ extension Component {
   package static func dockerd(on host: String) -> Component { .unit("docker", on: host) }
 }
 
-// dockerd's own end and start. Without `live-restore` its containers do not outlast them.
+// Stopping and starting dockerd. Without `live-restore`, its containers stop with it.
 extension DockerDaemon {
   package static func changeEngine(
     on host: String, cause: EventID?, _ env: inout some DockerEnvironment,
@@ -16,7 +16,7 @@ extension DockerDaemon {
     apply(effects, on: host, cause: cause ?? EventID(0), &env)
   }
 
-  /// True when a machine's engine takes requests.
+  /// True if a machine's dockerd is running and not hung.
   static func isResponsive(on host: String, _ env: some DockerEnvironment) -> Bool {
     !env.isDown(.dockerd(on: host)) && !env.isHung(.dockerd(on: host))
   }
@@ -39,7 +39,8 @@ extension DockerDaemon {
     }
   }
 
-  /// A new dockerd ends the containers that a killed one has left, and starts those whose policy says so.
+  /// Starts dockerd. It stops any containers that a killed dockerd left running, and then starts
+  /// containers according to their restart policies.
   package static func restore(on host: String, cause: EventID?, _ env: inout some DockerEnvironment)
   {
     DaemonConfiguration.report(on: host, &env)
@@ -59,7 +60,8 @@ extension DockerDaemon {
 }
 
 extension DockerEngine {
-  /// Switches a container's restart policy off as `docker stop` does, or starts the container.
+  /// If `isDown`, suspends a container's restart policy as `docker stop` does. Otherwise, starts
+  /// the container.
   package mutating func keepDown(
     _ isDown: Bool, _ id: String, at now: Instant, _ effects: inout [DockerEffect]
   ) {

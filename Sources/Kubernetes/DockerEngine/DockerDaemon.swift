@@ -4,7 +4,7 @@ import Tree
 
 /// dockerd: passes requests to a machine's `DockerEngine` and applies the engine's effects.
 package enum DockerDaemon {
-  /// dockerd handles a request of a program.
+  /// Handles a client's request. The response goes to process `pid`, now or after a timer.
   package static func handle(
     _ request: DockerRequest, on host: String, for pid: Int, cause: EventID,
     _ env: inout some DockerEnvironment
@@ -12,9 +12,9 @@ package enum DockerDaemon {
     guard env.docker.isInstalled(on: host), isResponsive(on: host, env) else {
       return env.respond(to: pid, .unreachable, cause: cause)
     }
-    let own = env.status(ofProcess: pid).place.machineName
-    if own != host, let fabric = env.fabric, let there = fabric.machine(named: host),
-      let here = fabric.machine(named: own) ?? fabric.machine(named: Place.outsideName),
+    let clientHost = env.status(ofProcess: pid).place.machineName
+    if clientHost != host, let fabric = env.fabric, let there = fabric.machine(named: host),
+      let here = fabric.machine(named: clientHost) ?? fabric.machine(named: Place.outsideName),
       !fabric.reaches(here, there)
     {
       return env.respond(to: pid, .noRoute, cause: cause)
@@ -22,13 +22,13 @@ package enum DockerDaemon {
     if env.docker.engine(on: host) == nil {
       env.docker.engines.append(DockerEngine(host: host, seed: env.networkSeed &+ 0xD0C4E2))
     }
-    guard let place = env.docker.engineIndex(on: host) else { return }
+    guard let engineIndex = env.docker.engineIndex(on: host) else { return }
     if request.started != nil, env.isDown(.unit("containerd", on: host)) {
       let reason =
         "connection error: desc = \"transport: Error while dialing: dial unix:///run/containerd/containerd.sock: timeout\": unavailable"
       return env.respond(to: pid, .failure(500, reason), cause: cause)
     }
-    let images: [DockerImage]? = request.changesTags ? env.docker.engines[place].images : nil
+    let images: [DockerImage]? = request.changesTags ? env.docker.engines[engineIndex].images : nil
     defer { if let images { recordTags(since: images, by: request, on: host, &env) } }
     var effects: [DockerEffect] = []
     if let problem = registryProblem(request, on: host, env) {
@@ -43,7 +43,7 @@ package enum DockerDaemon {
     {
       return env.respond(to: pid, refusal, cause: cause)
     }
-    if let answer = answerByFiles(request, place, &env) {
+    if let answer = answerByFiles(request, engineIndex, &env) {
       return env.respond(to: pid, answer, cause: cause)
     }
     if case .removeNetwork(let name) = request, let swarm = env.docker.swarm(of: host),
@@ -58,7 +58,7 @@ package enum DockerDaemon {
       return env.respond(
         to: pid, SwarmManager.handle(request, on: host, cause: cause, &env), cause: cause)
     }
-    var answer = env.docker.engines[place].handle(
+    var answer = env.docker.engines[engineIndex].handle(
       request, from: pid, at: env.now, env.registry, &effects)
     apply(effects, on: host, cause: cause, &env)
     if case .disconnect(_, let name) = request, case .done? = answer {
@@ -66,7 +66,7 @@ package enum DockerDaemon {
       DockerNetworking.publish(on: host, cause: cause, &env)
     }
     if case .rename = request { DockerNetworking.updateListeners(on: host, cause: cause, &env) }
-    // A program that could not be started is the request's failure.
+    // If the container's program could not start, the request fails.
     if let name = request.started, let engine = env.docker.engine(on: host),
       let container = engine.container(name).map({ engine.containers[$0] }),
       !container.problem.isEmpty
@@ -74,7 +74,8 @@ package enum DockerDaemon {
       answer = .failure(500, container.problem)
     }
     if case .failure(404, let text, nil)? = answer, let (name, isLocal) = request.image {
-      answer = .failure(404, text, env.reason(missingImage: name, isLocal: isLocal, on: place))
+      answer = .failure(
+        404, text, env.reason(missingImage: name, isLocal: isLocal, on: engineIndex))
     }
     if let answer { env.respond(to: pid, answer, cause: cause) }
   }
@@ -82,15 +83,15 @@ package enum DockerDaemon {
   package static func wake(
     _ wake: DockerWake, on host: String, cause: EventID, _ env: inout some DockerEnvironment
   ) {
-    guard let place = env.docker.engineIndex(on: host) else { return }
+    guard let engineIndex = env.docker.engineIndex(on: host) else { return }
     var effects: [DockerEffect] = []
     switch wake {
     case .check(let id, let started):
-      return startHealthCheck(of: id, startedAt: started, on: place, cause: cause, &env)
+      return startHealthCheck(of: id, startedAt: started, on: engineIndex, cause: cause, &env)
     case .endCheck(let id, let program):
       return endHealthCheck(of: id, program, on: host, cause: cause, &env)
     case .swarm(let wake): return SwarmManager.wake(wake, of: host, cause: cause, &env)
-    default: env.docker.engines[place].wake(wake, at: env.now, env.registry, &effects)
+    default: env.docker.engines[engineIndex].wake(wake, at: env.now, env.registry, &effects)
     }
     apply(effects, on: host, cause: cause, &env)
   }
@@ -99,7 +100,8 @@ package enum DockerDaemon {
     _ effects: [DockerEffect], on host: String, cause: EventID, _ env: inout some DockerEnvironment
   ) {
     for effect in effects {
-      // A signal can end its container at once, and a start can fail.
+      // Record a start afterward, because it can fail. Record anything else first, because a signal
+      // can end its container at once.
       let isStart: Bool = if case .start = effect { true } else { false }
       if !isStart { record(effect, on: host, &env) }
       defer { if isStart { record(effect, on: host, &env) } }
@@ -127,7 +129,7 @@ package enum DockerDaemon {
       case .connect(let container, let endpoint):
         DockerNetworking.plug(container, endpoint, on: host, cause: cause, &env)
         refreshFiles(of: container, on: host, &env)
-        // Names and rules follow the network that it is on now.
+        // Update DNS names and iptables rules for the new network.
         DockerNetworking.publish(on: host, cause: cause, &env)
       case .disconnect(let container, let endpoint):
         DockerNetworking.unplug(container, endpoint, on: host, cause: cause, &env)
@@ -144,7 +146,7 @@ package enum DockerDaemon {
 }
 
 extension DockerWake {
-  /// True for checks that repeat and for deadlines: the world counts as settled while they wait.
+  /// True for periodic checks and deadlines, which do not keep the world from being settled.
   package var isBackground: Bool {
     switch self {
     case .pulled, .fetched, .remove: false

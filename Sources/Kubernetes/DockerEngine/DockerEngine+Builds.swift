@@ -1,14 +1,15 @@
 import Simulation
 
-/// A request to the BuildKit in an engine: what builds leave behind for later ones, which is no image and in no list of them.
+/// A request to an engine's BuildKit, which keeps the build cache. The cache is separate from the
+/// image list.
 package enum BuildRequest: Sendable {
   /// Reads the cache of earlier builds.
   case look
-  /// Says whether a registry has an image, without fetching it.
+  /// Looks up an image in its registry without downloading it.
   case resolve(String)
-  /// Fetches the layers that a build begins with.
+  /// Downloads the layers of a base image.
   case fetch(String)
-  /// Keeps the steps that a build has done.
+  /// Adds a build's finished steps to the cache.
   case keep(DockerImage, steps: [BuildStep] = [])
   case prune
 }
@@ -48,7 +49,7 @@ extension DockerEngine {
     }
   }
 
-  /// The layers of a base have arrived.
+  /// Adds a downloaded base image to the build cache.
   mutating func fetched(_ reference: String, _ registry: ImageRegistry) -> DockerResponse {
     guard let found = registry.find(reference) else { return Self.missingImage(reference) }
     var image = registry.build(reference) ?? DockerImage(found)

@@ -15,29 +15,29 @@ extension DockerEngine {
       return .containers(old)
     }
     guard let name = request.container else { return .failure(404, "page not found") }
-    guard let place = container(name) else {
+    guard let index = container(name) else {
       return Self.missing(name, .missing(container: name, among: containers))
     }
-    let container = containers[place]
+    let container = containers[index]
     switch request {
     case .start:
       if container.state == .running { return .done }
       if container.state == .paused {
         return .failure(409, "cannot start a paused container, try unpause instead")
       }
-      containers[place].restarts = 0
-      containers[place].delay = 0
-      return start(place, at: now, &effects)
-    case .stop(_, let ending): return stop(place, ending, from: pid, at: now, &effects)
-    case .restart(_, let ending):
-      containers[place].wasStopped = false
-      containers[place].restarts = 0
-      containers[place].delay = 0
-      guard container.isRunning else { return start(place, at: now, &effects) }
-      // The client that waits for the container's exit gets its response from the start that follows.
+      containers[index].restarts = 0
+      containers[index].delay = 0
+      return start(index, at: now, &effects)
+    case .stop(_, let options): return stop(index, options, from: pid, at: now, &effects)
+    case .restart(_, let options):
+      containers[index].wasStopped = false
+      containers[index].restarts = 0
+      containers[index].delay = 0
+      guard container.isRunning else { return start(index, at: now, &effects) }
+      // The client gets its response once the container has exited and started again.
       waiting.append(Waiting(pid: pid, container: container.id, wantsStatus: false))
-      containers[place].delay = -1
-      terminate(place, ending, at: now, &effects)
+      containers[index].delay = -1
+      terminate(index, options, at: now, &effects)
       return nil
     case .kill(_, let signal):
       guard container.isRunning else {
@@ -47,8 +47,8 @@ extension DockerEngine {
       guard let known = DockerSignal.name(signal) else {
         return .failure(400, "invalid signal: \(signal)")
       }
-      if known == "KILL" || known == "TERM" { containers[place].wasStopped = true }
-      containers[place].wasInterrupted = known == "INT"
+      if known == "KILL" || known == "TERM" { containers[index].wasStopped = true }
+      containers[index].wasInterrupted = known == "INT"
       effects.append(.signal(container: container.id, known))
       return .done
     case .pause:
@@ -58,14 +58,14 @@ extension DockerEngine {
           "container \(container.id) is \(container.state == .paused ? "already paused" : "not running")"
         )
       }
-      containers[place].state = .paused
+      containers[index].state = .paused
       effects.append(.freeze(container: container.id, true))
       return .done
     case .unpause:
       guard container.state == .paused else {
         return .failure(409, "Container \(container.id) is not paused")
       }
-      containers[place].state = .running
+      containers[index].state = .running
       effects.append(.freeze(container: container.id, false))
       return .done
     case .rename(_, let new):
@@ -73,9 +73,9 @@ extension DockerEngine {
         return .failure(400, "Renaming a container with the same name as its current name")
       }
       if let problem = refusal(ofName: new) { return problem }
-      containers[place].name = new
+      containers[index].name = new
       return .done
-    case .update(_, let change): return update(place, change, &effects)
+    case .update(_, let change): return update(index, change, &effects)
     case .remove(_, let force, let volumes):
       if container.isRunning || container.state == .restarting {
         guard force else {
@@ -90,7 +90,7 @@ extension DockerEngine {
       discard(container.id, volumes: volumes, &effects)
       return .done
     case .attach(_, let end):
-      attached.removeAll { one in !containers.contains { $0.id == one.container } }
+      attached.removeAll { client in !containers.contains { $0.id == client.container } }
       attached.append(Attached(pid: pid, container: container.id, end: end))
       return .done
     case .wait:
@@ -111,7 +111,7 @@ extension DockerEngine {
       }
   }
 
-  /// Refuses a name that no container can have, or that another one has.
+  /// Returns the error for a container name that is invalid or already in use.
   func refusal(ofName name: String) -> DockerResponse? {
     guard Self.isValid(name: name) else {
       return .failure(
@@ -128,16 +128,16 @@ extension DockerEngine {
   // MARK: Starting
 
   mutating func start(
-    _ place: Int, at now: Instant, _ effects: inout [DockerEffect]
+    _ containerIndex: Int, at now: Instant, _ effects: inout [DockerEffect]
   ) -> DockerResponse {
-    let container = containers[place]
-    containers[place].wasStopped = false
-    containers[place].wasInterrupted = false
-    containers[place].problem = ""
-    containers[place].refusal = nil
-    containers[place].stop = nil
-    containers[place].endedWithDaemon = false
-    containers[place].startedWithDaemon = false
+    let container = containers[containerIndex]
+    containers[containerIndex].wasStopped = false
+    containers[containerIndex].wasInterrupted = false
+    containers[containerIndex].problem = ""
+    containers[containerIndex].refusal = nil
+    containers[containerIndex].stop = nil
+    containers[containerIndex].endedWithDaemon = false
+    containers[containerIndex].startedWithDaemon = false
     if let id = container.networkOwner {
       guard let owner = self.container(id).map({ containers[$0] }) else {
         return .failure(404, "joining network namespace of container: No such container: \(id)")
@@ -154,7 +154,7 @@ extension DockerEngine {
         404, "failed to set up container networking: network \(missing.network) not found",
         .missing(network: missing.network, among: networks))
     }
-    // Ports first: a port that is in use cannot be published.
+    // Allocate ports before addresses, because a port that is in use fails the start.
     var seen: Set<DockerPort> = []
     var ports = container.order.ports.filter { $0.host == 0 || seen.insert($0).inserted }
     if container.order.publishesAll {
@@ -171,7 +171,7 @@ extension DockerEngine {
     if externalEndpoint(of: container) == nil { ports = [] }
     let taken = containers.filter(\.isRunning).flatMap(\.ports)
     let numbers = Set((taken + ports).map(\.host))
-    // Where the engine chooses, it goes upwards from here.
+    // Automatic host ports are assigned in ascending order from here.
     var free: UInt16 = 32768
     var bound = Dictionary(grouping: taken, by: \.host)
     for index in ports.indices {
@@ -188,38 +188,38 @@ extension DockerEngine {
         let holder: DockerContainer? = containers.first {
           $0.ports.contains(where: ports[index].conflicts)
         }
-        containers[place].refusal = holder.map {
+        containers[containerIndex].refusal = holder.map {
           Reason.allocated(ports[index], of: container, to: $0).owned(by: subject)
         }
         return .failure(
           500,
           "failed to set up container networking: driver failed programming external connectivity on endpoint \(name) (\(random.hexadecimal(words: 4))): Bind for \(address):\(ports[index].host) failed: port is already allocated",
-          containers[place].refusal
+          containers[containerIndex].refusal
         )
       }
     }
     for endpoint in container.endpoints.indices {
-      if case .failure(let status, let text, _)? = give(place, endpoint) {
+      if case .failure(let status, let text, _)? = give(containerIndex, endpoint) {
         return .failure(status, "failed to set up container networking: " + text)
       }
     }
-    containers[place].ports = ports
-    containers[place].state = .running
-    containers[place].startedAt = now
-    containers[place].isOutOfMemory = false
-    beginChecks(place, at: now, &effects)
-    effects.append(.start(containers[place]))
+    containers[containerIndex].ports = ports
+    containers[containerIndex].state = .running
+    containers[containerIndex].startedAt = now
+    containers[containerIndex].isOutOfMemory = false
+    beginChecks(containerIndex, at: now, &effects)
+    effects.append(.start(containers[containerIndex]))
     return .done
   }
 
-  /// The runtime could not start a container's program.
+  /// Records that the runtime could not start a container's program.
   mutating func failed(_ id: String, _ problem: String, status: Int32, at now: Instant) {
-    guard let place = container(id) else { return }
-    containers[place].state = .created
-    containers[place].startedAt = nil
-    containers[place].exitCode = status
-    containers[place].problem = problem
-    containers[place].ports = []
+    guard let containerIndex = container(id) else { return }
+    containers[containerIndex].state = .created
+    containers[containerIndex].startedAt = nil
+    containers[containerIndex].exitCode = status
+    containers[containerIndex].problem = problem
+    containers[containerIndex].ports = []
   }
 }
 

@@ -47,7 +47,7 @@ extension DockerEngine {
     }
     for path in configuration.volumes.map({ FilePath.absolute($0, in: "/") })
     where !mounts.contains(where: { $0.target == path }) {
-      // Derived rather than drawn, so that an image's volumes do not change later IDs.
+      // The name is derived rather than random, so that an image's volumes do not change later IDs.
       let name = makeVolume(SHA256.hex(of: container.id + path), at: now, &effects)
       volumes[volumes.count - 1].isAnonymous = true
       mounts.append(DockerMount(.volume, source: name, target: path))
@@ -152,7 +152,8 @@ extension DockerEngine {
     return nil
   }
 
-  /// The image's words with the order's over them: a new entrypoint drops the image's command.
+  /// Merges the create options into the image's configuration. A new entrypoint discards the
+  /// image's command.
   private static func configuration(
     _ image: DockerImageConfiguration, _ order: DockerCreateOptions
   ) -> DockerImageConfiguration {
@@ -179,7 +180,7 @@ extension DockerEngine {
     return result
   }
 
-  /// An adjective and somebody who is remembered for their work, as Docker names what nobody has named.
+  /// Generates an unused name as Docker does, from an adjective and a scientist's surname.
   private mutating func freeName() -> String {
     while true {
       let name =

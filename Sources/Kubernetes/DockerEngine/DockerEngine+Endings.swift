@@ -1,36 +1,36 @@
 import Simulation
 
-// How containers end, and which of them start again.
+// Stopping containers, and restarting them according to their policies.
 extension DockerEngine {
   mutating func stop(
-    _ place: Int, _ ending: DockerStopOptions, from pid: Int, at now: Instant,
+    _ index: Int, _ options: DockerStopOptions, from pid: Int, at now: Instant,
     _ effects: inout [DockerEffect]
   ) -> DockerResponse? {
-    if let signal = ending.signal, DockerSignal.name(signal) == nil {
+    if let signal = options.signal, DockerSignal.name(signal) == nil {
       return .failure(400, "invalid signal: \(signal)")
     }
-    containers[place].wasStopped = true
-    if containers[place].state == .restarting {
-      cancelRestart(place, &effects)
+    containers[index].wasStopped = true
+    if containers[index].state == .restarting {
+      cancelRestart(index, &effects)
       return .done
     }
-    guard containers[place].isRunning else { return .done }
-    waiting.append(Waiting(pid: pid, container: containers[place].id, wantsStatus: false))
-    terminate(place, ending, at: now, &effects)
+    guard containers[index].isRunning else { return .done }
+    waiting.append(Waiting(pid: pid, container: containers[index].id, wantsStatus: false))
+    terminate(index, options, at: now, &effects)
     return nil
   }
 
-  /// Asks a container's program to end, and makes it end when its time is over.
+  /// Sends the stop signal, and schedules SIGKILL for the end of the timeout.
   mutating func terminate(
-    _ place: Int, _ ending: DockerStopOptions, at now: Instant, _ effects: inout [DockerEffect]
+    _ index: Int, _ options: DockerStopOptions, at now: Instant, _ effects: inout [DockerEffect]
   ) {
-    let container = containers[place]
-    let seconds = ending.seconds ?? container.order.stopSeconds
+    let container = containers[index]
+    let seconds = options.seconds ?? container.order.stopSeconds
     if container.state == .paused { effects.append(.freeze(container: container.id, false)) }
-    let signal = DockerSignal.name(ending.signal ?? container.configuration.stopSignal)
-    containers[place].stop = DockerContainer.Stop(signal: signal ?? "TERM", seconds: seconds)
+    let signal = DockerSignal.name(options.signal ?? container.configuration.stopSignal)
+    containers[index].stop = DockerContainer.Stop(signal: signal ?? "TERM", seconds: seconds)
     effects.append(.signal(container: container.id, signal ?? "TERM"))
-    // -1 waits for as long as it takes.
+    // A timeout of -1 waits indefinitely.
     if let started = container.startedAt, seconds >= 0 {
       effects.append(
         .wake(
@@ -39,46 +39,46 @@ extension DockerEngine {
     }
   }
 
-  /// A container's program has ended: its policy says what follows.
+  /// Handles a container's exit, and applies its restart policy.
   mutating func ended(
     _ id: String, _ status: Int32, isOutOfMemory: Bool = false, at now: Instant,
     _ effects: inout [DockerEffect]
   ) {
-    guard let place = containers.firstIndex(where: { $0.id == id }) else { return }
-    let container = containers[place]
+    guard let index = containers.firstIndex(where: { $0.id == id }) else { return }
+    let container = containers[index]
     guard container.isRunning else { return }
     let isRestart = container.delay == -1
     effects += container.recording(
       .containerExited(container.name, exitCode: status, isOutOfMemory: isOutOfMemory))
-    containers[place].exitCode = status
-    containers[place].isOutOfMemory = isOutOfMemory
-    containers[place].finishedAt = now
-    containers[place].ports = []
-    containers[place].health = nil
-    containers[place].state = .exited
+    containers[index].exitCode = status
+    containers[index].isOutOfMemory = isOutOfMemory
+    containers[index].finishedAt = now
+    containers[index].ports = []
+    containers[index].health = nil
+    containers[index].state = .exited
     for endpoint in container.endpoints { effects.append(.disconnect(container, endpoint)) }
-    for endpoint in containers[place].endpoints.indices {
-      containers[place].endpoints[endpoint].address = ""
-      containers[place].endpoints[endpoint].mac = ""
+    for endpoint in containers[index].endpoints.indices {
+      containers[index].endpoints[endpoint].address = ""
+      containers[index].endpoints[endpoint].mac = ""
     }
     if isRestart {
-      containers[place].delay = 0
-      if case .failure(let code, let text, _) = start(place, at: now, &effects) {
+      containers[index].delay = 0
+      if case .failure(let code, let text, _) = start(index, at: now, &effects) {
         let refusal = DockerResponse.failure(
           code, "Cannot restart container \(container.name): \(text)")
-        for one in waiting where one.container == id && !one.wantsStatus {
-          effects.append(.answer(pid: one.pid, refusal))
+        for client in waiting where client.container == id && !client.wantsStatus {
+          effects.append(.answer(pid: client.pid, refusal))
         }
         waiting.removeAll { $0.container == id && !$0.wantsStatus }
       }
       return answerWaiting(for: id, status, &effects)
     }
-    if startsAgain(container, status) {
-      // 100 ms, doubled each time up to a minute, and from the beginning after ten seconds of running.
+    if shouldRestart(container, status) {
+      // The back-off starts at 100 ms and doubles up to a minute. A run of 10 seconds resets it.
       let hasRun = (container.startedAt.map { now - $0 } ?? .zero) >= .seconds(10)
       let delay = hasRun || container.delay == 0 ? 100 : min(60_000, container.delay * 2)
-      containers[place].delay = delay
-      containers[place].state = .restarting
+      containers[index].delay = delay
+      containers[index].state = .restarting
       effects.append(.wake(.restart(container: id), after: Milliseconds(delay)))
       return
     }
@@ -88,7 +88,7 @@ extension DockerEngine {
     }
   }
 
-  private func startsAgain(_ container: DockerContainer, _ status: Int32) -> Bool {
+  private func shouldRestart(_ container: DockerContainer, _ status: Int32) -> Bool {
     if container.wasStopped || isShutDown { return false }
     switch container.limits.restart.policy {
     case .no: return false
@@ -107,8 +107,8 @@ extension DockerEngine {
   private mutating func answerWaiting(
     for id: String, _ status: Int32, _ effects: inout [DockerEffect]
   ) {
-    for one in waiting where one.container == id {
-      effects.append(.answer(pid: one.pid, one.wantsStatus ? .ended(status) : .done))
+    for client in waiting where client.container == id {
+      effects.append(.answer(pid: client.pid, client.wantsStatus ? .ended(status) : .done))
     }
     waiting.removeAll { $0.container == id }
   }
@@ -116,8 +116,8 @@ extension DockerEngine {
   mutating func discard(
     _ id: String, volumes removesVolumes: Bool, _ effects: inout [DockerEffect]
   ) {
-    guard let place = containers.firstIndex(where: { $0.id == id }) else { return }
-    let container = containers.remove(at: place)
+    guard let index = containers.firstIndex(where: { $0.id == id }) else { return }
+    let container = containers.remove(at: index)
     answerWaiting(
       for: id, container.exitCode == 0 && container.isRunning ? 137 : container.exitCode, &effects)
     for endpoint in container.endpoints where container.isRunning {
@@ -134,7 +134,7 @@ extension DockerEngine {
     effects += unused.map { .removeVolume($0) }
   }
 
-  // MARK: Time
+  // MARK: Timers
 
   mutating func wake(
     _ wake: DockerWake, at now: Instant, _ registry: ImageRegistry, _ effects: inout [DockerEffect]
@@ -145,18 +145,18 @@ extension DockerEngine {
     case .fetched(let reference, let pid):
       effects.append(.answer(pid: pid, fetched(reference, registry)))
     case .kill(let id, let started):
-      guard let place = container(id), containers[place].startedAt == started,
-        containers[place].isRunning
+      guard let index = container(id), containers[index].startedAt == started,
+        containers[index].isRunning
       else { return }
-      containers[place].stop?.hasTimedOut = true
+      containers[index].stop?.hasTimedOut = true
 
       effects.append(.signal(container: id, "KILL"))
     case .restart(let id):
-      guard let place = container(id), containers[place].state == .restarting else { return }
-      containers[place].restarts += 1
-      if case .failure = start(place, at: now, &effects) { cancelRestart(place, &effects) }
+      guard let index = container(id), containers[index].state == .restarting else { return }
+      containers[index].restarts += 1
+      if case .failure = start(index, at: now, &effects) { cancelRestart(index, &effects) }
     case .remove(let id):
-      guard let place = container(id), !containers[place].isRunning else { return }
+      guard let index = container(id), !containers[index].isRunning else { return }
       discard(id, volumes: true, &effects)
     case .check, .endCheck, .swarm: break
     }

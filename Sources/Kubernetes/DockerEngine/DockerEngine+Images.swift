@@ -4,17 +4,17 @@ import Simulation
 import Tree
 
 extension DockerEngine {
-  /// An image by a name with or without a tag, or by the beginning of its ID.
+  /// Returns the index of an image by its name, with or without a tag, or by a unique ID prefix.
   package func image(_ reference: String) -> Int? {
     let name = FamiliarName.text(reference)
-    if let place = images.firstIndex(where: { $0.tags.contains(name) || $0.digests.contains(name) })
+    if let index = images.firstIndex(where: { $0.tags.contains(name) || $0.digests.contains(name) })
     {
-      return place
+      return index
     }
     let digits = reference.hasPrefix("sha256:") ? String(reference.dropFirst(7)) : reference
     guard !digits.isEmpty, digits.allSatisfy(\.isHexDigit) else { return nil }
-    let alike = images.indices.filter { images[$0].id.dropFirst(7).hasPrefix(digits) }
-    return alike.count == 1 ? alike[0] : nil
+    let matches = images.indices.filter { images[$0].id.dropFirst(7).hasPrefix(digits) }
+    return matches.count == 1 ? matches[0] : nil
   }
 
   package func image(named name: String) -> DockerImage? { image(name).map { images[$0] } }
@@ -30,8 +30,8 @@ extension DockerEngine {
     case .pull(let name): return pull(name, pid, registry, &effects)
     case .push(let name): return push(name, &effects)
     case .tag(let name, let new):
-      guard let place = image(name) else { return Self.missingImage(name) }
-      give(FamiliarName.text(new), to: images[place].id)
+      guard let index = image(name) else { return Self.missingImage(name) }
+      moveTag(FamiliarName.text(new), to: images[index].id)
       return .done
     case .removeImage(let name, let force): return removeImage(name, force: force)
     case .pruneImages(let rule):
@@ -59,7 +59,7 @@ extension DockerEngine {
     .failure(404, "No such image: \(FamiliarName.text(name))")
   }
 
-  /// Puts an image among those of the machine, the newest first, under names that others lose.
+  /// Adds an image at the front of the list, and moves `tags` to it from any other image.
   @discardableResult
   mutating func add(_ image: DockerImage, tags: [String]) -> DockerResponse {
     if !images.contains(where: { $0.id == image.id }) { images.insert(image, at: 0) }
@@ -69,19 +69,19 @@ extension DockerEngine {
       rebuilt.digests = images[index].digests
       images[index] = rebuilt
     }
-    for tag in tags { give(FamiliarName.text(tag), to: image.id) }
+    for tag in tags { moveTag(FamiliarName.text(tag), to: image.id) }
     return .image(images.first { $0.id == image.id } ?? image)
   }
 
-  private mutating func give(_ tag: String, to id: String) {
-    for place in images.indices { images[place].tags.removeAll { $0 == tag } }
-    guard let place = images.firstIndex(where: { $0.id == id }) else { return }
-    images[place].tags.append(tag)
+  private mutating func moveTag(_ tag: String, to id: String) {
+    for index in images.indices { images[index].tags.removeAll { $0 == tag } }
+    guard let index = images.firstIndex(where: { $0.id == id }) else { return }
+    images[index].tags.append(tag)
   }
 
   // MARK: Registries
 
-  /// An image comes over the network at about 40 MB a second, and at once where it is there already.
+  /// Starts a pull, which runs at 40 MB/s. It takes only 300 ms if the layers are already present.
   func pull(
     _ reference: String, _ pid: Int, _ registry: ImageRegistry, _ effects: inout [DockerEffect]
   ) -> DockerResponse? {
@@ -96,7 +96,7 @@ extension DockerEngine {
     return nil
   }
 
-  /// Why a registry does not give an image; nil where it has it.
+  /// Returns the registry's error for a pull, or nil if it has the image.
   static func refusal(of reference: String, _ registry: ImageRegistry) -> DockerResponse? {
     let name = ImageName(reference)
     guard registry.hasRepository(reference) else {
@@ -124,11 +124,11 @@ extension DockerEngine {
     return familiar.hasPrefix("localhost") || familiar.contains(":")
   }
 
-  /// An image has arrived.
+  /// Finishes a pull by adding the image.
   package mutating func pulled(_ reference: String, _ registry: ImageRegistry) -> DockerResponse {
     guard let found = registry.find(reference) else { return Self.missingImage(reference) }
     var image = registry.build(reference) ?? DockerImage(found)
-    // The other names that the image had where it was pushed do not travel with it.
+    // The image's other names on the machine that pushed it are not pulled.
     image.tags = []
     image.digests = []
     let known = images.first { $0.id == image.id }
@@ -136,10 +136,10 @@ extension DockerEngine {
     let isNew = known == nil || !(known?.tags.contains(FamiliarName.text(reference)) ?? false)
     let shared = (images + builds).flatMap(\.layers).map(\.digest)
     add(image, tags: [reference])
-    if let place = images.firstIndex(where: { $0.id == image.id }) {
+    if let index = images.firstIndex(where: { $0.id == image.id }) {
       let digest = FamiliarName.repository(ImageName(reference)) + "@" + image.manifestDigest
-      if !images[place].digests.contains(digest) { images[place].digests.append(digest) }
-      image = images[place]
+      if !images[index].digests.contains(digest) { images[index].digests.append(digest) }
+      image = images[index]
     }
     return .pulled(image, isNew: isNew, shared: shared)
   }
@@ -148,25 +148,25 @@ extension DockerEngine {
     _ reference: String, _ effects: inout [DockerEffect]
   ) -> DockerResponse {
     let name = FamiliarName.text(reference)
-    guard let place = images.firstIndex(where: { $0.tags.contains(name) }) else {
+    guard let index = images.firstIndex(where: { $0.tags.contains(name) }) else {
       return .failure(
         404,
         "An image does not exist locally with the tag: \(FamiliarName.repository(ImageName(reference)))"
       )
     }
-    // docker.io's own names belong to somebody; a registry of one's own takes everything.
+    // Docker Official Images cannot be pushed to. Every other repository accepts any push.
     guard !ImageName(reference).repository.hasPrefix("docker.io/library/") else {
       return .failure(403, "denied: requested access to the resource is denied")
     }
-    effects.append(.push(images[place], reference: reference))
-    return .image(images[place])
+    effects.append(.push(images[index], reference: reference))
+    return .image(images[index])
   }
 
   // MARK: Removing
 
   private mutating func removeImage(_ reference: String, force: Bool) -> DockerResponse {
-    guard let place = image(reference) else { return Self.missingImage(reference) }
-    let image = images[place]
+    guard let index = image(reference) else { return Self.missingImage(reference) }
+    let image = images[index]
     let short = image.shortID
     let user = containers.first { $0.imageID == image.id }
     let isByName = image.tags.contains(FamiliarName.text(reference))
@@ -180,9 +180,9 @@ extension DockerEngine {
         )
       }
       let name = FamiliarName.text(reference)
-      images[place].tags.removeAll { $0 == name }
+      images[index].tags.removeAll { $0 == name }
       lines.append("Untagged: \(name)")
-      if !images[place].tags.isEmpty { return .names(lines) }
+      if !images[index].tags.isEmpty { return .names(lines) }
     } else if let user, user.isRunning {
       return .failure(
         409,
@@ -205,11 +205,11 @@ extension DockerEngine {
     }
     lines += image.digests.map { "Untagged: \($0)" }
     if user != nil {
-      images[place].digests = []
+      images[index].digests = []
       return .names(lines)
     }
     lines.append("Deleted: \(image.id)")
-    images.remove(at: place)
+    images.remove(at: index)
     let kept = images.flatMap(\.layers).map(\.digest)
     for layer in image.layers.reversed() where !layer.isEmpty && !kept.contains(layer.digest) {
       lines.append("Deleted: \(layer.digest)")

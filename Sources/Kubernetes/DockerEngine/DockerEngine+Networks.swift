@@ -4,9 +4,9 @@ import Wire
 
 extension DockerEngine {
   package func network(_ name: String) -> Int? {
-    let wanted = name == "default" ? "bridge" : name
-    return networks.firstIndex { $0.name == wanted || $0.id == wanted }
-      ?? networks.firstIndex { wanted.count >= 3 && $0.id.hasPrefix(wanted) }
+    let resolved = name == "default" ? "bridge" : name
+    return networks.firstIndex { $0.name == resolved || $0.id == resolved }
+      ?? networks.firstIndex { resolved.count >= 3 && $0.id.hasPrefix(resolved) }
   }
 
   mutating func handleNetworks(
@@ -55,32 +55,32 @@ extension DockerEngine {
       }
       range = free
     } else {
-      guard let given = CIDR(parsing: subnet) else {
+      guard let requested = CIDR(parsing: subnet) else {
         return .failure(400, "invalid subnet \(subnet): invalid CIDR block notation")
       }
       let prefix = "invalid network config:\n"
-      guard given == given.network else {
-        return .failure(400, prefix + "invalid subnet \(subnet): it should be \(given.network)")
+      guard requested == requested.network else {
+        return .failure(400, prefix + "invalid subnet \(subnet): it should be \(requested.network)")
       }
-      if !gateway.isEmpty, IPv4Address(parsing: gateway).map(given.contains) != true {
+      if !gateway.isEmpty, IPv4Address(parsing: gateway).map(requested.contains) != true {
         return .failure(
           400,
           prefix
             + "invalid gateway \(gateway): parent subnet \(subnet) doesn't contain this address")
       }
-      if !pool.isEmpty, CIDR(parsing: pool).map(given.contains) != true {
+      if !pool.isEmpty, CIDR(parsing: pool).map(requested.contains) != true {
         return .failure(
           400, prefix + "invalid ip-range \(pool): parent subnet \(subnet) doesn't contain ip-range"
         )
       }
       let overlaps = networks.compactMap { CIDR(parsing: $0.subnet) }.contains {
-        $0.contains(given.address) || given.contains($0.address)
+        $0.contains(requested.address) || requested.contains($0.address)
       }
       if overlaps {
         return .failure(
           403, "invalid pool request: Pool overlaps with other one on this address space")
       }
-      range = given
+      range = requested
     }
     network.subnet = range.network.description
     network.hasConfiguredSubnet = !subnet.isEmpty
@@ -96,12 +96,13 @@ extension DockerEngine {
     return .text(network.id)
   }
 
-  /// The first of Docker's own ranges that no network has: 172.18.0.0/16 to 172.31.0.0/16, then pieces of 192.168.0.0/16.
+  /// Returns the first unused default address pool: 172.18.0.0/16 through 172.31.0.0/16, then the
+  /// /20 blocks of 192.168.0.0/16.
   private func freeSubnet() -> CIDR? {
     let taken = networks.compactMap { CIDR(parsing: $0.subnet) }
-    let own =
+    let pools =
       (18...31).map { "172.\($0).0.0/16" } + (0..<16).map { "192.168.\($0 * 16).0/20" }
-    return own.compactMap { CIDR(parsing: $0) }.first { range in
+    return pools.compactMap { CIDR(parsing: $0) }.first { range in
       !taken.contains { $0.contains(range.address) || range.contains($0.address) }
     }
   }
@@ -109,8 +110,10 @@ extension DockerEngine {
   private mutating func removeNetwork(
     _ name: String, _ effects: inout [DockerEffect]
   ) -> DockerResponse {
-    guard let place = network(name) else { return .failure(404, "network \(name) not found") }
-    let network = networks[place]
+    guard let containerIndex = network(name) else {
+      return .failure(404, "network \(name) not found")
+    }
+    let network = networks[containerIndex]
     if network.isPredefined {
       return .failure(403, "\(network.name) is a pre-defined network and cannot be removed")
     }
@@ -124,24 +127,25 @@ extension DockerEngine {
         "error while removing network: network \(network.name) has active endpoints (\(list))",
         .inUse("network", name, by: users[0]))
     }
-    networks.remove(at: place)
+    networks.remove(at: containerIndex)
     effects.append(.removeNetwork(network))
     return .text(name)
   }
 
   private mutating func connect(
-    _ container: String, _ wanted: DockerEndpoint, _ effects: inout [DockerEffect]
+    _ container: String, _ requested: DockerEndpoint, _ effects: inout [DockerEffect]
   ) -> DockerResponse {
-    let name = wanted.network
+    let name = requested.network
     guard let net = network(name) else { return .failure(404, "network \(name) not found") }
-    guard let place = self.container(container) else { return Self.missing(container) }
-    if containers[place].endpoints.contains(where: { $0.network == networks[net].name }) {
+    guard let containerIndex = self.container(container) else { return Self.missing(container) }
+    if containers[containerIndex].endpoints.contains(where: { $0.network == networks[net].name }) {
       return .failure(
         403,
-        "endpoint with name \(containers[place].name) already exists in network \(networks[net].name)"
+        "endpoint with name \(containers[containerIndex].name) already exists in network \(networks[net].name)"
       )
     }
-    if containers[place].usesHostNetwork || containers[place].networkOwner != nil {
+    if containers[containerIndex].usesHostNetwork || containers[containerIndex].networkOwner != nil
+    {
       return .failure(
         400,
         "container sharing network namespace with another container or host cannot be connected to any other network"
@@ -152,23 +156,26 @@ extension DockerEngine {
         403,
         "cannot connect container to host network - container must be created in host network mode")
     }
-    if containers[place].isOnNoneNetwork || networks[net].name == "none" {
+    if containers[containerIndex].isOnNoneNetwork || networks[net].name == "none" {
       return .failure(
         400,
         "container cannot be connected to multiple networks with one of the networks in private (none) mode"
       )
     }
-    if let problem = Self.problem(of: wanted, in: networks[net]) { return .failure(400, problem) }
-    var endpoint = wanted
+    if let problem = Self.problem(of: requested, in: networks[net]) {
+      return .failure(400, problem)
+    }
+    var endpoint = requested
     endpoint.network = networks[net].name
-    containers[place].endpoints.append(endpoint)
-    if containers[place].isRunning {
-      let last = containers[place].endpoints.count - 1
-      if let problem = give(place, last) {
-        containers[place].endpoints.removeLast()
+    containers[containerIndex].endpoints.append(endpoint)
+    if containers[containerIndex].isRunning {
+      let last = containers[containerIndex].endpoints.count - 1
+      if let problem = give(containerIndex, last) {
+        containers[containerIndex].endpoints.removeLast()
         return problem
       }
-      effects.append(.connect(containers[place], containers[place].endpoints[last]))
+      effects.append(
+        .connect(containers[containerIndex], containers[containerIndex].endpoints[last]))
     }
     return .done
   }
@@ -177,19 +184,25 @@ extension DockerEngine {
     _ container: String, from name: String, _ effects: inout [DockerEffect]
   ) -> DockerResponse {
     guard let net = network(name) else { return .failure(404, "network \(name) not found") }
-    guard let place = self.container(container) else { return Self.missing(container) }
-    if networks[net].name == "none", containers[place].isOnNoneNetwork {
-      containers[place].isOnNoneNetwork = false
+    guard let containerIndex = self.container(container) else { return Self.missing(container) }
+    if networks[net].name == "none", containers[containerIndex].isOnNoneNetwork {
+      containers[containerIndex].isOnNoneNetwork = false
       return .done
     }
     guard
-      let own = containers[place].endpoints.firstIndex(where: { $0.network == networks[net].name })
+      let endpointIndex = containers[containerIndex].endpoints.firstIndex(where: {
+        $0.network == networks[net].name
+      })
     else {
       return .failure(
-        403, "container \(containers[place].id) is not connected to network \(networks[net].name)")
+        403,
+        "container \(containers[containerIndex].id) is not connected to network \(networks[net].name)"
+      )
     }
-    let endpoint = containers[place].endpoints.remove(at: own)
-    if containers[place].isRunning { effects.append(.disconnect(containers[place], endpoint)) }
+    let endpoint = containers[containerIndex].endpoints.remove(at: endpointIndex)
+    if containers[containerIndex].isRunning {
+      effects.append(.disconnect(containers[containerIndex], endpoint))
+    }
     return .done
   }
 
@@ -227,10 +240,11 @@ extension DockerEngine {
     container.networkOwner.flatMap { id in containers.first { $0.id == id } } ?? container
   }
 
-  /// Gives a container's endpoint an address: the one asked for, else the network's first free one.
-  mutating func give(_ place: Int, _ endpoint: Int) -> DockerResponse? {
-    let wanted = containers[place].endpoints[endpoint].staticAddress
-    let name = containers[place].endpoints[endpoint].network
+  /// Assigns an endpoint its static address, or else the network's first free one. Returns the
+  /// error, if any.
+  mutating func give(_ containerIndex: Int, _ endpoint: Int) -> DockerResponse? {
+    let staticAddress = containers[containerIndex].endpoints[endpoint].staticAddress
+    let name = containers[containerIndex].endpoints[endpoint].network
     guard let network = networks.first(where: { $0.name == name }),
       let range = CIDR(parsing: network.subnet)
     else { return nil }
@@ -238,11 +252,12 @@ extension DockerEngine {
       [network.gateway]
       + containers.filter(\.isRunning).flatMap(\.endpoints).filter { $0.network == name }
       .map(\.address)
-    var address = wanted
-    if wanted.isEmpty {
+    var address = staticAddress
+    if staticAddress.isEmpty {
       let pool = CIDR(parsing: network.range)?.network ?? range
       let size = min(pool.broadcast.bits &+ 1, range.broadcast.bits) &- range.address.bits
-      // Engines that share a network each begin at another place.
+      // Each engine on an overlay network starts at a different offset, so that their addresses do
+      // not collide.
       var host = max(pool.address.bits &- range.address.bits, 1)
       if network.share > 0 { host = 2 + UInt32(network.share % 16) * 15 }
       while host < size, taken.contains(range.host(host).description) { host += 1 }
@@ -250,24 +265,24 @@ extension DockerEngine {
         return .failure(500, "no available IPv4 addresses on this network's address pools: \(name)")
       }
       address = range.host(host).description
-    } else if taken.contains(wanted) {
+    } else if taken.contains(staticAddress) {
       return .failure(403, "Address already in use")
     }
-    containers[place].endpoints[endpoint].address = address
-    containers[place].endpoints[endpoint].gateway = network.gateway
-    containers[place].endpoints[endpoint].prefixLength = range.length
-    // Locally administered and random, as Docker 28 draws them.
+    containers[containerIndex].endpoints[endpoint].address = address
+    containers[containerIndex].endpoints[endpoint].gateway = network.gateway
+    containers[containerIndex].endpoints[endpoint].prefixLength = range.length
+    // A random, locally administered address, as in Docker 28.
     let mac = random.next() & 0xFCFF_FFFF_FFFF | 0x0200_0000_0000
-    containers[place].endpoints[endpoint].mac = MACAddress(mac).description
+    containers[containerIndex].endpoints[endpoint].mac = MACAddress(mac).description
     return nil
   }
 }
 
 extension DockerEngine {
-  /// The bridge by which containers of a swarm reach the outside.
+  /// The bridge through which a swarm's containers reach the outside.
   static let gateway = "docker_gwbridge"
 
-  /// The networks that an engine gets with its place in a swarm.
+  /// Creates the networks that an engine gets when it joins a swarm.
   mutating func enterSwarm(at now: Instant, _ effects: inout [DockerEffect]) {
     var ingress = DockerNetwork(
       id: random.hexadecimal(words: 4), name: "ingress", driver: "overlay")
@@ -279,7 +294,7 @@ extension DockerEngine {
     }
   }
 
-  /// Takes the tasks' containers and the network between the nodes off an engine that leaves a swarm.
+  /// Removes the task containers and overlay networks of an engine that leaves a swarm.
   mutating func leaveSwarm(
     at now: Instant, _ registry: ImageRegistry, _ effects: inout [DockerEffect]
   ) {

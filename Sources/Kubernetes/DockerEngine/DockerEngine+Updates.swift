@@ -2,17 +2,17 @@ import Resources
 import Simulation
 
 extension DockerEngine {
-  /// Sets new limits, which count at once for a container that runs.
+  /// Handles `docker update`. The new limits apply at once to a running container.
   mutating func update(
-    _ place: Int, _ change: DockerUpdate, _ effects: inout [DockerEffect]
+    _ index: Int, _ change: DockerUpdate, _ effects: inout [DockerEffect]
   ) -> DockerResponse {
-    let container = containers[place]
+    let container = containers[index]
     func refuse(_ reason: String) -> DockerResponse {
       .failure(409, "Cannot update container \(container.id): \(reason)")
     }
     var limits = container.limits
     if let memory = change.memory, memory > 0 {
-      // Swap is twice the memory where nobody has said more, and nothing at all without a limit.
+      // Swap defaults to twice the memory limit, and so to 0 if there was no limit.
       let swap = limits.swap == 0 ? limits.memory *| 2 : limits.swap
       if change.swap == nil, swap >= 0, memory > swap {
         return refuse(
@@ -34,7 +34,7 @@ extension DockerEngine {
       }
       limits.restart = restart
     }
-    containers[place].limits = limits
+    containers[index].limits = limits
     if container.isRunning {
       effects.append(.limit(container: container.id, memory: limits.memory))
     }
@@ -42,7 +42,7 @@ extension DockerEngine {
   }
 }
 
-/// Which things `prune` takes: `--filter until=…`, `label=…` and `label!=…`.
+/// The filters of a `prune` command: `--filter until=…`, `label=…` and `label!=…`.
 package struct DockerPruneFilter: Hashable, Sendable {
   package struct Label: Hashable, Sendable {
     package let name: String
@@ -59,17 +59,17 @@ package struct DockerPruneFilter: Hashable, Sendable {
   }
 
   package var labels: [Label] = []
-  /// Only what is older, by seconds of Unix time.
+  /// Only objects created before this Unix time match.
   package var until: Int64?
-  /// Images that have names, and volumes that have: `--all`.
+  /// True to include tagged images and named volumes (`--all`).
   package var takesNamed = false
 
   package init() {}
 
-  func fits(_ own: StringMap, created: Int64) -> Bool {
+  func fits(_ objectLabels: StringMap, created: Int64) -> Bool {
     if let until, created >= until { return false }
     return labels.allSatisfy { label in
-      let has = own[label.name].map { label.value == nil || $0 == label.value } ?? false
+      let has = objectLabels[label.name].map { label.value == nil || $0 == label.value } ?? false
       return has == label.isWanted
     }
   }

@@ -10,7 +10,7 @@ extension DockerEngine {
       if let problem = DockerVolume.problem(ofName: name) { return .failure(400, problem) }
       return .text(makeVolume(name, labels, at: now, &effects))
     case .removeVolume(let name, let force):
-      guard let place = volumes.firstIndex(where: { $0.name == name }) else {
+      guard let index = volumes.firstIndex(where: { $0.name == name }) else {
         return force ? .done : .failure(404, "get \(name): no such volume")
       }
       let users = containers.filter {
@@ -21,7 +21,7 @@ extension DockerEngine {
         return .failure(
           409, "remove \(name): volume is in use - [\(list)]", .inUse("volume", name, by: users[0]))
       }
-      effects.append(.removeVolume(volumes.remove(at: place)))
+      effects.append(.removeVolume(volumes.remove(at: index)))
       return .done
     case .pruneVolumes(let rule):
       let unused = volumes.filter { volume in
@@ -36,7 +36,8 @@ extension DockerEngine {
     }
   }
 
-  /// A volume by name, made where there is none; without a name it gets one of 64 digits.
+  /// Creates a volume unless it exists, and returns its name. An anonymous volume gets a random
+  /// name of 64 hex digits.
   mutating func makeVolume(
     _ name: String, _ labels: StringMap = StringMap(), at now: Instant,
     _ effects: inout [DockerEffect]

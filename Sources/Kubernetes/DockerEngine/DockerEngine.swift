@@ -1,6 +1,6 @@
 import Simulation
 
-/// A thing that an engine has its machine do.
+/// An action that an engine asks `DockerDaemon` to perform on its machine.
 package enum DockerEffect: Sendable {
   /// Fills the empty volumes of a new container from its image.
   case populateVolumes(DockerContainer)
@@ -9,11 +9,11 @@ package enum DockerEffect: Sendable {
   /// Starts a container's program.
   case start(DockerContainer)
   case signal(container: String, String)
-  /// Stops (SIGSTOP by the freezer) or lets go on.
+  /// Freezes (true) or thaws (false) a container with the cgroup freezer.
   case freeze(container: String, Bool)
-  /// A container may use so many bytes from now on; 0 for all that there are.
+  /// Sets a container's memory limit in bytes, or 0 for no limit.
   case limit(container: String, memory: Int64)
-  /// A container is no more: its files and its log go.
+  /// Removes a container's files and log.
   case remove(container: String)
   case answer(pid: Int, DockerResponse)
   case wake(DockerWake, after: Milliseconds)
@@ -21,17 +21,17 @@ package enum DockerEffect: Sendable {
   case disconnect(DockerContainer, DockerEndpoint)
   case makeNetwork(DockerNetwork)
   case removeNetwork(DockerNetwork)
-  /// An image goes to a registry, from which everybody can pull it.
+  /// Stores an image in a registry, from which every machine can pull it.
   case push(DockerImage, reference: String)
   /// A change that needs no action, for the journal.
   case record(DockerOccurrence)
 }
 
-/// A moment for which an engine has set its clock.
+/// A timer of an engine.
 package enum DockerWake: Hashable, Sendable {
-  /// An image has arrived.
+  /// A pull has finished.
   case pulled(String, pid: Int)
-  /// The same for the layers that a build begins with.
+  /// The download of a build's base image has finished.
   case fetched(String, pid: Int)
   /// The grace period of a stopping container has expired.
   case kill(container: String, startedAt: Instant)
@@ -40,34 +40,41 @@ package enum DockerWake: Hashable, Sendable {
   /// A health check has timed out; `program` is the world's ID of the process that still runs it.
   case endCheck(container: String, program: Int)
   case swarm(SwarmWake)
-  /// A container that goes when it has ended, after those who are attached to it have seen its last words (`--rm`).
+  /// Removes a `--rm` container, after attached clients have had time to read its last output.
   case remove(container: String)
 }
 
-/// dockerd on a machine: images, containers, networks and volumes.
+/// The state of dockerd on one machine: its images, containers, networks and volumes.
+///
+/// An engine changes only its own state. It returns `DockerEffect`s for everything else, and
+/// `DockerDaemon` applies them. `handle` dispatches a request to the extension for its topic:
+/// `Images`, `Builds`, `Containers` (with `Creation`, `Endings` and `Updates`), `Networks` or
+/// `Volumes`. Lookups such as `container(_:)` return an index, which is valid until something is
+/// removed.
 package struct DockerEngine: Sendable {
-  /// The address of docker0, which `host-gateway` stands for.
+  /// The address of docker0, which `host-gateway` resolves to.
   static let defaultGateway: String = "172.17.0.1"
 
   package let host: String
   package internal(set) var images: [DockerImage] = []
   /// The steps of earlier builds, and the bases that BuildKit has fetched for them.
   var builds: [DockerImage] = []
-  /// In the order in which they were made.
+  /// In creation order.
   package internal(set) var containers: [DockerContainer] = []
   package internal(set) var networks: [DockerNetwork] = []
   package internal(set) var volumes: [DockerVolume] = []
-  /// The latest container of `--rm` or of a RUN step, with its reasons, until another is created.
+  /// The most recent `--rm` container or failed RUN step, with its reasons for `why`. It is kept
+  /// until another container is created.
   package internal(set) var lastRemoved: (container: DockerContainer, reasons: [Reason])?
   /// By the volume or host directory that holds the database.
   var databaseSetups: [String: DatabaseSetup] = [:]
   var random: Random
-  /// True from the end of dockerd to its next start: no restart policy holds meanwhile.
+  /// True while dockerd is stopped, when restart policies do not apply.
   var isShutDown = false
-  /// Programs that wait for a container's end, for `stop` or `wait`.
+  /// The clients that wait for a container to exit.
   var waiting: [Waiting] = []
 
-  /// The programs that show what containers print.
+  /// The clients that are attached to a container's output.
   var attached: [Attached] = []
 
   struct Attached: Hashable, Sendable {
@@ -79,7 +86,7 @@ package struct DockerEngine: Sendable {
   struct Waiting: Hashable, Sendable {
     let pid: Int
     let container: String
-    /// `docker wait` wants the status; `stop`, `kill` and `restart` only the end.
+    /// True for `docker wait`, whose response carries the exit code.
     let wantsStatus: Bool
   }
 
@@ -97,7 +104,7 @@ package struct DockerEngine: Sendable {
     }
   }
 
-  /// Carries a request out; nil where the answer comes later.
+  /// Handles a request. Returns nil if the response will come later, as an effect.
   mutating func handle(
     _ request: DockerRequest, from pid: Int, at now: Instant, _ registry: ImageRegistry,
     _ effects: inout [DockerEffect]
@@ -117,21 +124,21 @@ package struct DockerEngine: Sendable {
     }
   }
 
-  // MARK: Finding things by what people call them
+  // MARK: Lookup
 
   /// The containers that `why` can be asked about.
   package var recentContainers: [DockerContainer] {
     containers + [lastRemoved?.container].compactMap { $0?.isBuildStep == false ? $0 : nil }
   }
 
-  /// A container by its ID, its name, or the beginning of its ID.
+  /// Returns the index of a container by its ID, its name or a unique ID prefix.
   package func container(_ name: String) -> Int? {
     let name = name.hasPrefix("/") ? String(name.dropFirst()) : name
-    if let place = containers.firstIndex(where: { $0.id == name || $0.name == name }) {
-      return place
+    if let index = containers.firstIndex(where: { $0.id == name || $0.name == name }) {
+      return index
     }
-    let alike = containers.indices.filter { !name.isEmpty && containers[$0].id.hasPrefix(name) }
-    return alike.count == 1 ? alike[0] : nil
+    let matches = containers.indices.filter { !name.isEmpty && containers[$0].id.hasPrefix(name) }
+    return matches.count == 1 ? matches[0] : nil
   }
 
   static func missing(_ name: String, _ reason: Reason? = nil) -> DockerResponse {

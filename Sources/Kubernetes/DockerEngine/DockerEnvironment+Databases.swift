@@ -12,7 +12,7 @@ extension DockerEnvironment {
     docker.engines[index].databaseSetups[mount.source] = setup
   }
 
-  /// An init script or a variable that the container's data is older than.
+  /// Detects an init script or variable that was ignored because the database already existed.
   package func skippedSetup(of container: DockerContainer, on engine: DockerEngine) -> Reason? {
     guard container.isRunning, let mount = dataMount(of: container),
       let first = engine.databaseSetups[mount.source]
@@ -28,11 +28,13 @@ extension DockerEnvironment {
     guard let skipped = script ?? variable else { return nil }
     let isAnonymous: Bool = engine.volumes.contains { $0.name == mount.source && $0.isAnonymous }
     let data: Text =
-      mount.kind == .bind
-      ? Text(mount.source.fromHome, mount.source.fromHome + " ")
-      : isAnonymous
-        ? Text("the anonymous volume at " + mount.target, mount.target + " 上的匿名卷")
-        : Text("volume " + mount.source, mount.source + " 卷")
+      if mount.kind == .bind {
+        Text(mount.source.fromHome, mount.source.fromHome + " ")
+      } else if isAnonymous {
+        Text("the anonymous volume at " + mount.target, mount.target + " 上的匿名卷")
+      } else {
+        Text("volume " + mount.source, mount.source + " 卷")
+      }
     let removal: Text =
       mount.kind == .volume && container.composeService != nil
       ? Text(

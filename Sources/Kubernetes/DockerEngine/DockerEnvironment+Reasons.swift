@@ -2,7 +2,7 @@ import Files
 import Messages
 import Simulation
 
-// What is wrong with Docker's containers and images, for `why`.
+// Diagnoses Docker containers and images for `why`.
 extension DockerEnvironment {
   package func account(of container: DockerContainer, on host: String) -> ContainerAccount {
     let name: String = container.name
@@ -45,18 +45,20 @@ extension DockerEnvironment {
       found.append(logged)
     }
     let listening: [UInt16] = account.servers.flatMap(\.ports)
-    if let port = container.ports.first, let other = listening.first,
+    if let port = container.ports.first, let openPort = listening.first,
       !account.exposedPorts.contains(where: { account.servers.index(serving: $0) != nil })
     {
       let reason: Reason = Reason(
         .container(account.place),
-        .mismatch(.port(Int(port.container)), wanted: String(port.container), found: String(other)),
+        .mismatch(
+          .port(Int(port.container)), wanted: String(port.container), found: String(openPort)),
         Text(
-          "\(account.title.english) listens on port \(other), but \(port.host):\(port.container) publishes its port \(port.container)",
-          "\(account.title.chinese) 监听的是端口 \(other)，但 \(port.host):\(port.container) 发布的是它的端口 \(port.container)"
+          "\(account.title.english) listens on port \(openPort), but \(port.host):\(port.container) publishes its port \(port.container)",
+          "\(account.title.chinese) 监听的是端口 \(openPort)，但 \(port.host):\(port.container) 发布的是它的端口 \(port.container)"
         ),
         fix: container.fix(
-          "\(port.host == other ? port.container : port.host):\(other)", flag: "-p", key: "ports"))
+          "\(port.host == openPort ? port.container : port.host):\(openPort)", flag: "-p",
+          key: "ports"))
       found.append(
         reason.showing([
           Evidence("docker port " + name, shows: "\(port.container)/\(port.transport) ->")
@@ -80,7 +82,7 @@ extension DockerEnvironment {
       fix: Text("Run docker start " + container.name, "执行 docker start " + container.name))
   }
 
-  /// A service that Compose has not started, if one that it depends on has a fault.
+  /// Explains a service that Compose has not started because a dependency has a fault.
   private func wait(
     of container: DockerContainer, _ engine: DockerEngine, _ account: ContainerAccount
   ) -> Reason? {
@@ -114,7 +116,7 @@ extension DockerEnvironment {
     docker.engines[index].lastRemoved = (container, reasons.map(\.withoutEvidence))
   }
 
-  /// Mistakes that only Docker's command line and Dockerfiles allow.
+  /// Detects mistakes that are specific to Docker's command line and Dockerfiles.
   private func cause(ofFailed container: DockerContainer, _ account: ContainerAccount) -> Reason? {
     guard account.ending?.exitCode ?? 0 != 0, !container.isRunning else { return nil }
     if let option = container.order.command.first, container.order.labels.isEmpty,
@@ -142,17 +144,22 @@ extension DockerEnvironment {
     return nil
   }
 
-  /// An empty host directory or an older volume that takes the place of the image's files.
+  /// Detects a mount that hides the image's files, such as an empty host directory or an older
+  /// volume.
   private func reason(
     for mount: DockerMount, of container: DockerContainer, _ engine: DockerEngine,
     _ account: ContainerAccount
   ) -> Reason? {
     let source: String = mount.source
     let target: String = mount.target
-    let own = FileView([DockerDaemon.imageSpec(for: container, on: engine.host, self).rootMount])
+    let imageView = FileView([
+      DockerDaemon.imageSpec(for: container, on: engine.host, self).rootMount
+    ])
     let view: FileView = view(of: container, engine)
     let names: [Substring] =
-      own.names(in: target, Disks()).map { $0[...] } + [FilePath.split(source).name.dropLast(2)]
+      imageView.names(in: target, Disks()).map { $0[...] } + [
+        FilePath.split(source).name.dropLast(2)
+      ]
     if mount.kind == .bind, (try? view.list(target, files)) == [],
       names.contains(where: { $0.dropFirst().contains(".") })
     {
@@ -170,12 +177,12 @@ extension DockerEnvironment {
         == true,
       engine.volumes.contains(where: { $0.name == source && $0.created == container.created }),
       !container.configuration.volumes.contains(target),
-      !own.names(in: target, files).isEmpty
+      !imageView.names(in: target, files).isEmpty
         || FileView([rootMount(of: engine.host)]).node(
           at: container.order.sources.folder + "/" + source, files) != nil,
       view.names(in: target, files).allSatisfy({
         !FileNode.fileDiffers(
-          own.node(at: target + "/" + $0, files), view.node(at: target + "/" + $0, files))
+          imageView.node(at: target + "/" + $0, files), view.node(at: target + "/" + $0, files))
       })
     {
       return Reason(
@@ -189,14 +196,14 @@ extension DockerEnvironment {
     guard let image = engine.image(named: container.imageID) else { return nil }
     if mount.kind == .bind {
       return image.builtPaths.lazy.filter {
-        FilePath.isWithin($0, target) && own.node(at: $0, Disks())?.isFile == true
+        FilePath.isWithin($0, target) && imageView.node(at: $0, Disks())?.isFile == true
       }.compactMap(account.hiddenFile).first?.with(.remark)
     }
-    guard let made = engine.volumes.first(where: { $0.name == source })?.created,
-      made < container.created, made.unixSeconds <= image.created,
+    guard let volumeCreated = engine.volumes.first(where: { $0.name == source })?.created,
+      volumeCreated < container.created, volumeCreated.unixSeconds <= image.created,
       let path = image.builtPaths.first(where: {
         FilePath.isWithin($0, target)
-          && FileNode.fileDiffers(view.node(at: $0, files), own.node(at: $0, files))
+          && FileNode.fileDiffers(view.node(at: $0, files), imageView.node(at: $0, files))
       })
     else { return nil }
     return Reason(
@@ -216,7 +223,7 @@ extension DockerContainer {
   package var composeService: String? { order.labels["com.docker.compose.service"] }
   package var composeProject: String? { order.labels["com.docker.compose.project"] }
 
-  /// Why a container without a problem of its own cannot run a command.
+  /// Explains why `exec` fails in a container that was stopped or has finished normally.
   package var reasonForNotRunning: Reason? {
     guard wasStopped || order.isExpectedToEnd && exitCode == 0, state == .exited else { return nil }
     return Reason(
@@ -237,7 +244,7 @@ extension DockerContainer {
     account.isBuildStep = isBuildStep
     let endedItself: Bool = finishedAt != nil && !wasStopped && !wasInterrupted
     if !problem.isEmpty || endedItself && (!isRunning || restarts > 0) {
-      // dockerd takes a run of ten seconds for a recovery.
+      // dockerd treats a run of 10 seconds as a recovery.
       account.ending = ContainerAccount.Ending(exitCode: exitCode, seconds: 10)
       account.ending?.killer = isOutOfMemory ? .memory : nil
       account.ending?.startError = problem

@@ -4,7 +4,8 @@ import Tree
 
 // Compares a container with its image, and an image with the files that it was built from.
 extension DockerEnvironment {
-  /// A container whose tag has moved to another image, or whose image is older than its source.
+  /// Detects a container whose tag has moved to another image, or whose image is older than its
+  /// source.
   package func staleness(
     of container: DockerContainer, on engine: DockerEngine, disk: [String: FileNode.Content]
   ) -> Reason? {
@@ -39,9 +40,11 @@ extension DockerEnvironment {
       ])
   }
 
-  /// The first input of an image's build that has changed.
+  /// Reports the first input of an image's build that has changed since.
   ///
-  /// - Parameter disk: the real disk's files as the session last read them, by absolute path.
+  /// - Parameters:
+  ///   - disk: The real disk's files as the session last read them, by absolute path.
+  ///   - folders: The sources of the container's mounts, in which a change needs no rebuild.
   package func staleness(
     of image: DockerImage, named name: String, on host: String, disk: [String: FileNode.Content],
     except folders: [String] = []
@@ -60,7 +63,8 @@ extension DockerEnvironment {
       }
       guard let file = view.node(at: path, files) ?? (isComparable ? onDisk : nil), file.isFile
       else { return false }
-      // `COPY . .` also copies files that the program does not read, and a mount shows a source file as it is now.
+      // `COPY . .` also copies files that the program never reads, and a mounted source file is
+      // always current.
       return !file.hasSameContent(as: image.inputs.node(at: path))
         && !FilePath.split(path).name.contains("compose.")
         && ![".env", ".md"].contains(where: path.hasSuffix)

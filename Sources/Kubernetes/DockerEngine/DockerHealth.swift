@@ -1,7 +1,7 @@
 import Simulation
 import Tree
 
-/// How a container is, by the checks that dockerd makes in it (`State.Health`).
+/// A container's health, according to its health checks (`State.Health`).
 package struct DockerHealth: Hashable, Sendable {
   package enum Status: String, Hashable, Sendable { case starting, healthy, unhealthy }
 
@@ -9,7 +9,7 @@ package struct DockerHealth: Hashable, Sendable {
   package struct Check: Hashable, Sendable {
     package let start: Instant
     package let end: Instant
-    /// -1 for one that took too long.
+    /// The exit code, or -1 for a timeout.
     package let status: Int32
     package let output: String
   }
@@ -20,7 +20,8 @@ package struct DockerHealth: Hashable, Sendable {
   /// The last five checks.
   package private(set) var log: [Check] = []
 
-  /// Takes in what a check came to: so many failures in a row make a container unhealthy, but none while it may still start.
+  /// Records a check's result. `retries` consecutive failures make a container unhealthy, but
+  /// failures do not count while it is still starting within the start period.
   mutating func take(_ check: Check, _ rule: DockerHealthCheck, startedAt: Instant) {
     log = log.suffix(4) + [check]
     if check.status == 0 {
@@ -35,39 +36,39 @@ package struct DockerHealth: Hashable, Sendable {
 }
 
 extension DockerEngine {
-  /// Begins a container's life: its first check comes after a pause.
-  mutating func beginChecks(_ place: Int, at now: Instant, _ effects: inout [DockerEffect]) {
-    guard let rule = containers[place].configuration.health, !rule.isNone else {
-      containers[place].health = nil
+  /// Resets a starting container's health, and schedules its first check.
+  mutating func beginChecks(_ index: Int, at now: Instant, _ effects: inout [DockerEffect]) {
+    guard let rule = containers[index].configuration.health, !rule.isNone else {
+      containers[index].health = nil
       return
     }
     let health = DockerHealth()
-    containers[place].health = health
+    containers[index].health = health
     effects.append(
       .wake(
-        .check(container: containers[place].id, startedAt: now),
+        .check(container: containers[index].id, startedAt: now),
         after: rule.pause(health, at: now, startedAt: now)))
   }
 
-  /// A check has ended, with -1 where its time was over; the next one follows after a pause.
+  /// Records the result of a check and schedules the next one. `status` is -1 for a timeout.
   mutating func checked(
     _ id: String, _ status: Int32, _ output: String, since start: Instant, at now: Instant,
     _ effects: inout [DockerEffect]
   ) {
-    guard let place = container(id), let rule = containers[place].configuration.health,
-      let began = containers[place].startedAt, containers[place].health != nil
+    guard let index = container(id), let rule = containers[index].configuration.health,
+      let began = containers[index].startedAt, containers[index].health != nil
     else { return }
     let kept =
       output.utf8.count > 4096 ? String(output.unicodeScalars.prefix(4096)) + "..." : output
     let check = DockerHealth.Check(start: start, end: now, status: status, output: kept)
-    let before = containers[place].health?.status
-    containers[place].health?.take(check, rule, startedAt: began)
-    if let health = containers[place].health, status != 0 || health.status != before {
-      let name: String = containers[place].name
+    let before = containers[index].health?.status
+    containers[index].health?.take(check, rule, startedAt: began)
+    if let health = containers[index].health, status != 0 || health.status != before {
+      let name: String = containers[index].name
       effects.append(
         .record(.healthChecked(name, hasPassed: status == 0, status: "\(health.status)")))
     }
-    let pause = rule.pause(containers[place].health, at: now, startedAt: began)
+    let pause = rule.pause(containers[index].health, at: now, startedAt: began)
     effects.append(.wake(.check(container: id, startedAt: began), after: pause))
   }
 }

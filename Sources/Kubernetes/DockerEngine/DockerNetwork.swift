@@ -1,7 +1,8 @@
 import Resources
 import Simulation
 
-/// A network of a Docker engine. Those that users make have names for their containers; `bridge` has not.
+/// A network of a Docker engine. User-defined networks resolve container names, and the default
+/// `bridge` does not.
 package struct DockerNetwork: Hashable, Sendable {
   package let id: String
   package let name: String
@@ -17,11 +18,12 @@ package struct DockerNetwork: Hashable, Sendable {
   package var isInternal = false
   package var labels = StringMap()
   package var created = Instant.zero
-  /// The number of the tunnels that join it to the same network on other machines; 0 for a network of one machine.
+  /// The VXLAN ID of an overlay network, or 0 for a local network.
   var tunnel: UInt32 = 0
   /// True when containers that are not swarm tasks may join the network.
   var isAttachable = true
-  /// Which part of its addresses this machine gives out.
+  /// This machine's index in the swarm, which selects the addresses that it assigns on an overlay
+  /// network.
   var share = 0
   /// The Linux bridge on the machine.
   package var bridge: String {
@@ -31,7 +33,7 @@ package struct DockerNetwork: Hashable, Sendable {
     default: "br-" + id.prefix(12)
     }
   }
-  /// Those that every engine has and nobody can remove.
+  /// True for the networks that every engine has and that cannot be removed.
   package var isPredefined: Bool { ["bridge", "host", "none"].contains(name) }
 }
 
@@ -40,12 +42,13 @@ package struct DockerVolume: Hashable, Sendable {
   package let name: String
   package var labels = StringMap()
   package var created = Instant.zero
-  /// Made for one container without a name: `docker rm -v` takes it along.
+  /// True for a volume created without a name, which `docker rm -v` removes with its container.
   package var isAnonymous = false
 
   package init(name: String) { self.name = name }
 
-  /// Why the local driver refuses a name. An empty name stands for an anonymous volume.
+  /// Returns the local driver's error for an invalid name. An empty name is valid and means an
+  /// anonymous volume.
   package static func problem(ofName name: String) -> String? {
     if name.isEmpty || DockerEngine.isValid(name: name) { return nil }
     if name.utf8.count == 1 {
@@ -56,6 +59,6 @@ package struct DockerVolume: Hashable, Sendable {
       "create \(name): \"\(name)\" includes invalid characters for a local volume name, only \"[a-zA-Z0-9][a-zA-Z0-9_.-]\" are allowed. If you intended to pass a host directory, use absolute path"
   }
 
-  /// Its folder on the machine.
+  /// The volume's directory on the host.
   package var mountpoint: String { "/var/lib/docker/volumes/\(name)/_data" }
 }

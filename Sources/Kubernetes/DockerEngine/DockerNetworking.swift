@@ -5,14 +5,15 @@ import Simulation
 import Tree
 import Wire
 
-/// The networks of engines, made of what Linux has: bridges, veth pairs, and rules of iptables.
+/// Implements Docker networks with Linux bridges, veth pairs and iptables rules in the packet-level
+/// network, `Fabric`.
 package enum DockerNetworking {
   package static let limitations = LimitationTable("Deleted Docker bridges and chains", in: .docker)
 
-  /// Seven digits that tell a device from others.
+  /// Returns seven hex digits that make a device name unique.
   private static func digest(_ text: String) -> String { String(SHA256.hex(of: text).prefix(7)) }
 
-  /// The machine of an engine on the LAN, with its bridge docker0, made on first use.
+  /// Returns an engine's machine on the LAN, creating it and its bridges on first use.
   package static func ensureMachine(
     of host: String, cause: EventID?, _ env: inout some DockerEnvironment
   ) -> MachineID? {
@@ -32,7 +33,7 @@ package enum DockerNetworking {
     return machine
   }
 
-  /// A starting dockerd ensures its bridges, its rules and IP forwarding.
+  /// Recreates the bridges, rules and IP forwarding, as dockerd does at startup.
   static func restore(on host: String, cause: EventID?, _ env: inout some DockerEnvironment) {
     guard let engine = engine(on: host, env), let machine = env.fabric?.machine(named: host),
       env.fabric?.machines[machine.index].hasDockerNetworks == true
@@ -51,7 +52,8 @@ package enum DockerNetworking {
   ) {
     if case .container = place { return }
     let host: String = place.machineName
-    // HTTP clients cannot see the bridge, so the workstation's requests do not pay for it.
+    // HTTP clients cannot observe the bridge, so skip the setup cost for their requests from the
+    // workstation.
     let isClient: Bool = ["curl", "gnu/wget", ConnectionFailure.tool.name].contains(arguments.first)
     guard env.docker.isInstalled(on: host), !isClient || place != .workstation else { return }
     _ = ensureMachine(of: host, cause: cause, &env)
@@ -63,7 +65,7 @@ package enum DockerNetworking {
       ?? (env.docker.isInstalled(on: host) ? DockerEngine(host: host, seed: 0) : nil)
   }
 
-  /// What a container needs on a network and the machine no longer has; nil if nothing.
+  /// Returns a note if the learner has deleted a bridge or chain that the container needs.
   private static func missingState(
     for container: DockerContainer, on network: DockerNetwork, _ machine: MachineID,
     _ env: some DockerEnvironment
@@ -79,7 +81,7 @@ package enum DockerNetworking {
     return limitations["DOCKER"]
   }
 
-  /// Does something to a machine's own network.
+  /// Changes a machine's root network namespace.
   private static func change(
     _ host: String, cause: EventID?, _ env: inout some DockerEnvironment,
     _ work: (inout Fabric, NamespaceID) -> Void
@@ -139,7 +141,8 @@ package enum DockerNetworking {
     }
   }
 
-  /// Connects a running container to a network: a veth pair whose end on the machine is a port of the bridge.
+  /// Connects a running container to a network with a veth pair, whose host end is a port of the
+  /// bridge.
   static func plug(
     _ container: DockerContainer, _ endpoint: DockerEndpoint, on host: String, cause: EventID?,
     _ env: inout some DockerEnvironment
@@ -156,21 +159,21 @@ package enum DockerNetworking {
       restore(on: host, cause: cause, &env)
     }
     let name = container.networkNamespace
-    let end = "veth" + Self.digest(container.id + endpoint.network)
+    let hostEnd = "veth" + Self.digest(container.id + endpoint.network)
     let isDefault = env.docker.engine(on: host)?.externalEndpoint(of: container) == endpoint
     env.changeFabric(cause: cause) { fabric in
       let here = fabric.machines[machine.index].namespace
       let space = fabric.namespace(named: name) ?? fabric.addNamespace(name, on: machine)
       var number = 0
       while fabric.space(space).device(named: "eth\(number)") != nil { number += 1 }
-      // Tunnelled packets need room for the tunnel's headers.
+      // Leave room for the VXLAN headers.
       let mtu = network.tunnel > 0 ? 1450 : 1500
-      var outer = Device(end, .dummy, mac: MACAddress(mac.bits ^ 0x4000_0000), mtu: mtu)
+      var outer = Device(hostEnd, .dummy, mac: MACAddress(mac.bits ^ 0x4000_0000), mtu: mtu)
       var inner = Device("eth\(number)", .dummy, mac: mac, mtu: mtu)
       outer.isUp = true
       inner.isUp = true
       fabric.link(outer, in: here, inner, in: space)
-      if let index = fabric.space(here).device(named: end),
+      if let index = fabric.space(here).device(named: hostEnd),
         let bridge = fabric.space(here).device(named: network.bridge)
       {
         fabric.enslave(index, to: bridge, here)
@@ -223,13 +226,14 @@ package enum DockerNetworking {
     _ container: DockerContainer, _ endpoint: DockerEndpoint, on host: String, cause: EventID?,
     _ env: inout some DockerEnvironment
   ) {
-    let end = "veth" + Self.digest(container.id + endpoint.network)
+    let hostEnd = "veth" + Self.digest(container.id + endpoint.network)
     change(host, cause: cause, &env) { fabric, here in
-      _ = fabric.apply(.deleteDevice(end), in: here)
+      _ = fabric.apply(.deleteDevice(hostEnd), in: here)
     }
   }
 
-  /// Ensures dockerd's rules: addresses of containers are hidden behind it, and published ports lead to them.
+  /// Updates dockerd's iptables rules, which masquerade containers' addresses and forward published
+  /// ports, and then the listening sockets.
   static func publish(on host: String, cause: EventID?, _ env: inout some DockerEnvironment) {
     guard let engine = engine(on: host, env) else { return }
     change(host, cause: cause, &env) { $0.ensureRules(DockerRules.text(engine), in: $1) }
@@ -241,7 +245,8 @@ package enum DockerNetworking {
       + String(number, radix: 16)
   }
 
-  /// Lets what runs in containers be reached: its own ports in each, and docker-proxy's on the machine.
+  /// Updates the listening sockets: those of each container's servers, and docker-proxy's on the
+  /// host.
   package static func updateListeners(
     on host: String, cause: EventID?, _ env: inout some DockerEnvironment
   ) {
@@ -250,7 +255,7 @@ package enum DockerNetworking {
       return
     }
     var outer: [PodService] = []
-    // Containers on the same networks know the same names.
+    // Containers on the same networks share one DNS service.
     var names: [[String]: SocketService] = [:]
     let running = engine.containers.filter(\.isRunning)
     for container in running {
@@ -270,7 +275,7 @@ package enum DockerNetworking {
       let services = inner
       let name = container.networkNamespace
       env.changeFabric(cause: cause) { fabric in
-        // It answers from the names of the moment.
+        // Replace the DNS service, so that it has the current names.
         if let space = fabric.namespace(named: name) { fabric.stopServing(DNS.port, in: space) }
         fabric.setServices(services, of: name)
       }
@@ -288,7 +293,9 @@ package enum DockerNetworking {
     env.changeFabric(cause: cause) { $0.setServices(outer, of: host, sparing: spared) }
   }
 
-  /// The container that a question of the network is for, with its own port: that of a container, or a published one.
+  /// Returns the container and container port that receive a connection to a network namespace's
+  /// port, which may be a published port.
+  /// - Parameter turn: Selects one of a Swarm service's tasks, round-robin.
   package static func backend(
     host: String, port: UInt16, turn: Int, _ env: some DockerEnvironment
   ) -> (place: ProcessContext.Place, port: UInt16)? {

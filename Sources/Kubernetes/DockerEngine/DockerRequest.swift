@@ -2,7 +2,8 @@ import Files
 import Resources
 import Simulation
 
-/// A request to a machine's Docker engine, one case for each path of its API (v1.50).
+/// A request to a machine's Docker engine. The cases follow the endpoints of the Engine API
+/// (v1.50).
 package enum DockerRequest: Sendable {
   case version
   case images
@@ -12,17 +13,17 @@ package enum DockerRequest: Sendable {
   case tag(String, as: String)
   case removeImage(String, force: Bool)
   case pruneImages(DockerPruneFilter)
-  /// Keeps the image that a build has made; no container stands behind it.
+  /// Stores the image that a build has produced.
   case commitImage(DockerImage, tags: [String])
   case build(BuildRequest)
-  /// Makes an image of a container's present files.
+  /// Creates an image from a container's current files.
   case commit(String, DockerCommit)
-  /// Images as an archive, and back.
+  /// Writes images to an archive, which `load` reads.
   case save([String])
   case load(String)
   /// Loads another engine's image without an archive, which would read all its files.
   case transfer(DockerImage, tags: [String])
-  /// A container's files as an archive, and an image of such an archive.
+  /// Writes a container's files to an archive, which `importFiles` turns into an image.
   case export(String)
   case importFiles(String, DockerCommit)
   case containers
@@ -38,9 +39,10 @@ package enum DockerRequest: Sendable {
   case update(String, DockerUpdate)
   case remove(String, force: Bool, volumes: Bool)
   case pruneContainers(DockerPruneFilter)
-  /// Answered when the container has ended.
+  /// The response is sent when the container exits.
   case wait(String)
-  /// The program that asks shows a container's output: what ends the one ends the other.
+  /// Attaches the client to a container, so that a signal for the client also affects the
+  /// container.
   case attach(String, DockerAttachmentEnd)
   case networks
   case createNetwork(
@@ -69,7 +71,7 @@ package enum DockerRequest: Sendable {
     }
   }
 
-  /// The method and path of Docker's API, as the journal tells of it.
+  /// The API method and path, for the journal.
   package var title: String {
     switch self {
     case .version: "GET /version"
@@ -122,7 +124,7 @@ package enum DockerRequest: Sendable {
   }
 }
 
-/// How a container is to end: the signal and the time before SIGKILL; nil for its own.
+/// The signal and the timeout before SIGKILL. Nil selects the container's setting.
 package struct DockerStopOptions: Hashable, Sendable {
   package var seconds: Int64?
   package var signal: String?
@@ -133,7 +135,7 @@ package struct DockerStopOptions: Hashable, Sendable {
   }
 }
 
-/// The effect on a container when the program that shows its output gets a signal.
+/// What happens to a container when its attached client gets a signal.
 package enum DockerAttachmentEnd: Hashable, Sendable {
   /// It gets the same signal (`docker run --sig-proxy`).
   case signal
@@ -141,7 +143,7 @@ package enum DockerAttachmentEnd: Hashable, Sendable {
   case stop
 }
 
-/// New limits of `docker update`; nil leaves one as it is.
+/// The changes of `docker update`. Nil leaves a setting unchanged.
 package struct DockerUpdate: Hashable, Sendable {
   package var memory: Int64?
   package var swap: Int64?
@@ -151,9 +153,9 @@ package struct DockerUpdate: Hashable, Sendable {
   package init() {}
 }
 
-/// Notes for an image that no Dockerfile made.
+/// The options of `docker commit` and `docker import`.
 package struct DockerCommit: Hashable, Sendable {
-  /// Nil for the container's own.
+  /// Nil keeps the container's configuration.
   package var configuration: DockerImageConfiguration?
   package var comment = ""
   package var author = ""
@@ -162,7 +164,7 @@ package struct DockerCommit: Hashable, Sendable {
   package init() {}
 }
 
-/// An engine's answer.
+/// An engine's response.
 package enum DockerResponse: Sendable {
   case done
   case text(String)
@@ -175,13 +177,14 @@ package enum DockerResponse: Sendable {
   case volumes([DockerVolume])
   /// A container's exit status.
   case ended(Int32)
-  /// The swarm that an engine belongs to, and its own node there.
+  /// The engine's swarm, and the ID of its own node.
   case swarm(Swarm, node: String)
-  /// An image that has been pulled; it was there already where `isNew` is false. Layers by digest that were there before.
+  /// A pulled image. `isNew` is false if it was already up to date. `shared` has the digests of the
+  /// layers that were already present.
   case pulled(DockerImage, isNew: Bool, shared: [String] = [])
   /// An error's HTTP status and message, and its reason for `why`.
   case failure(Int, String, Reason? = nil)
-  /// Nobody listens at the engine's socket.
+  /// Nothing listens on the engine's socket.
   case unreachable
   /// No packet reaches the engine's machine.
   case noRoute

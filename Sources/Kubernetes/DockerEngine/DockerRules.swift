@@ -20,14 +20,14 @@ enum DockerRules {
         let bridge = networks.first(where: { $0.name == endpoint.network })?.bridge
       else { continue }
       for port in container.ports where !port.address.contains(":") {
-        let place =
+        let destination =
           port.address.isEmpty || port.address == "0.0.0.0" ? "" : "-d \(port.address)/32 "
         nat.append(
-          "-A DOCKER \(place)! -i \(bridge) -p \(port.transport) -m \(port.transport) --dport \(port.host) -j DNAT --to-destination \(endpoint.address):\(port.container)"
+          "-A DOCKER \(destination)! -i \(bridge) -p \(port.transport) -m \(port.transport) --dport \(port.host) -j DNAT --to-destination \(endpoint.address):\(port.container)"
         )
       }
     }
-    // Networks are kept apart from each other, whatever the machine forwards.
+    // Isolate the networks from each other, whatever the machine's forwarding policy.
     var filter = [
       "*filter", ":INPUT ACCEPT [0:0]", ":FORWARD ACCEPT [0:0]", ":OUTPUT ACCEPT [0:0]",
       ":DOCKER-ISOLATION-STAGE-1 - [0:0]", ":DOCKER-ISOLATION-STAGE-2 - [0:0]",

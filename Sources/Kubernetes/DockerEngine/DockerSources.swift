@@ -41,7 +41,7 @@ package struct DockerSources: Hashable, Sendable {
   package var composeFlags: [String: [String]] = [:]
   /// The paths of the files that are merged, in order.
   package var composeFiles: [String] = []
-  /// Those that `include` names, which have variables of their own.
+  /// The files that `include` names, which have their own variables.
   package var includedFiles: [String] = []
   /// Each file before interpolation, by path. It includes those of `extends`.
   package var documents: [String: Value] = [:]

@@ -1,6 +1,7 @@
 // Finds the container behind an address and port, without sending packets.
 extension DockerState {
-  /// The server that a container's connection reaches; nil if none does, and outside of Docker.
+  /// Returns the server that a Docker container's connection reaches. Returns nil if there is none,
+  /// or if `place` is not a Docker container.
   package func listener(
     on address: String, port: UInt16, from place: ProcessContext.Place,
     servers: (ProcessContext.Place) -> [RunningServer]
@@ -8,16 +9,16 @@ extension DockerState {
     guard case .container(let host, "", let id) = place, let engine = engine(on: host),
       let index = engine.container(id)
     else { return nil }
-    let own = engine.networkOwner(of: engine.containers[index])
+    let client = engine.networkOwner(of: engine.containers[index])
     var target: DockerEngine? = engine
     var namespace: String = host
     if address.hasPrefix("127.") {
-      if !own.usesHostNetwork { namespace = own.networkNamespace }
-    } else if let (machine, other) = peer(of: own, at: address, engine) {
+      if !client.usesHostNetwork { namespace = client.networkNamespace }
+    } else if let (machine, other) = peer(of: client, at: address, engine) {
       target = self.engine(on: machine)
       namespace = other.networkNamespace
     } else if !engine.networks.contains(where: { $0.gateway == address })
-      || !own.usesHostNetwork && engine.externalEndpoint(of: own) == nil
+      || !client.usesHostNetwork && engine.externalEndpoint(of: client) == nil
     {
       return nil
     }
@@ -71,10 +72,11 @@ extension DockerEngine {
     if namespace == host {
       members = running.filter { networkOwner(of: $0).usesHostNetwork }
       for container in running {
-        guard let own = container.ports.first(where: { $0.host == port && $0.transport == "tcp" })
+        guard
+          let published = container.ports.first(where: { $0.host == port && $0.transport == "tcp" })
         else { continue }
         members = running.filter { $0.networkNamespace == container.networkNamespace }
-        port = own.container
+        port = published.container
         isPublished = true
         break
       }

@@ -8,8 +8,8 @@ extension DockerState {
   func members(
     of network: String, around host: String
   ) -> [(host: String, container: DockerContainer, endpoint: DockerEndpoint)] {
-    guard let place = swarm(of: host) else { return [] }
-    let hosts = swarms[place].nodes.filter { !$0.hasLeft }.map(\.host)
+    guard let swarmIndex = swarm(of: host) else { return [] }
+    let hosts = swarms[swarmIndex].nodes.filter { !$0.hasLeft }.map(\.host)
     return engines.filter { hosts.contains($0.host) }.flatMap { engine in
       engine.containers.filter(\.isRunning).compactMap { container in
         container.endpoints.first { $0.network == network && !$0.address.isEmpty }
@@ -18,7 +18,8 @@ extension DockerState {
     }
   }
 
-  /// The names that a container can look up: on networks that users made, other containers' names, aliases and IDs.
+  /// Returns the names that a container can resolve: the names, aliases and IDs of the containers
+  /// on its user-defined networks.
   private func known(
     to container: DockerContainer, _ engine: DockerEngine
   ) -> [(name: String, address: IPv4Address)] {
@@ -34,16 +35,16 @@ extension DockerState {
         continue
       }
       for other in engine.containers where other.isRunning {
-        guard let own = other.endpoints.first(where: { $0.network == endpoint.network }),
-          let address = IPv4Address(parsing: own.address)
+        guard let otherEndpoint = other.endpoints.first(where: { $0.network == endpoint.network }),
+          let address = IPv4Address(parsing: otherEndpoint.address)
         else { continue }
-        for name in other.dnsNames(at: own) { known.append((name, address)) }
+        for name in other.dnsNames(at: otherEndpoint) { known.append((name, address)) }
       }
     }
     return known
   }
 
-  /// The addresses of a name for a container of Docker; nil at other places.
+  /// Resolves a name for a Docker container. Returns nil if `place` is not one.
   package func addresses(of name: String, from place: ProcessContext.Place) -> [String]? {
     guard case .container(let host, "", let id) = place, let engine = engine(on: host),
       let index = engine.container(id)

@@ -10,12 +10,13 @@ package struct DockerState: Sendable {
     engines.first { $0.host == host }
   }
 
-  /// True where Docker is installed: on the learner's own machine, and on those for which the world says so.
+  /// True if Docker is installed on a machine: always on the workstation, and elsewhere if the
+  /// world has given the machine an engine.
   package func isInstalled(on host: String) -> Bool {
     host == Place.workstationName || engines.contains { $0.host == host }
   }
 
-  /// The swarm that a machine belongs to.
+  /// Returns the index of the swarm that a machine belongs to.
   func swarm(of host: String) -> Int? {
     swarms.firstIndex { $0.nodes.contains { $0.host == host && !$0.hasLeft } }
   }
@@ -24,9 +25,9 @@ package struct DockerState: Sendable {
     of pid: Int
   ) -> [(host: String, container: DockerContainer, end: DockerAttachmentEnd)] {
     engines.flatMap { engine in
-      engine.attached.filter { $0.pid == pid }.compactMap { one in
-        engine.containers.first { $0.id == one.container && $0.isRunning }
-          .map { (engine.host, $0, one.end) }
+      engine.attached.filter { $0.pid == pid }.compactMap { client in
+        engine.containers.first { $0.id == client.container && $0.isRunning }
+          .map { (engine.host, $0, client.end) }
       }
     }
   }

@@ -8,34 +8,34 @@ extension DockerEnvironment {
     guard registry.find(reference) == nil, ImageRegistry.invalidity(of: reference) == nil else {
       return nil
     }
-    let wanted = NearImages(reference, registry)
+    let requested = NearImages(reference, registry)
     let local: [String] = docker.engines.flatMap { $0.images.flatMap(\.tags) }
       .filter { registry.find($0) == nil }
-    let pushed: Text? = wanted.list(among: registry.pushedNames).map {
+    let pushed: Text? = requested.list(among: registry.pushedNames).map {
       Text("The registry has \($0.english).", "镜像仓库中有 \($0.chinese)。")
     }
-    if local.contains(wanted.text) {
+    if local.contains(requested.text) {
       let advice: Text =
         pushed ?? Text("Nodes pull from registries, so push it to one.", "节点从镜像仓库拉取镜像，请先把它推送到仓库。")
       return Limitation(
         mistake: Text(
-          "The image \(wanted.text) exists only in a Docker engine and was never pushed. \(advice.english)",
-          "镜像 \(wanted.text) 只存在于 Docker 引擎中，从未推送过。\(advice.chinese)"))
+          "The image \(requested.text) exists only in a Docker engine and was never pushed. \(advice.english)",
+          "镜像 \(requested.text) 只存在于 Docker 引擎中，从未推送过。\(advice.chinese)"))
     }
-    let built: Text? = wanted.list(among: local).map {
+    let built: Text? = requested.list(among: local).map {
       Text("You have \($0.english), in Docker only.", "你有 \($0.chinese)，但只存在于 Docker 中。")
     }
-    return (pushed ?? built).map(wanted.mistake)
+    return (pushed ?? built).map(requested.mistake)
   }
 
   /// Why a request cannot find its image.
   func reason(missingImage reference: String, isLocal: Bool, on engine: Int) -> Reason {
-    let wanted = NearImages(reference, registry)
-    let near: Text? = wanted.list(among: docker.engines[engine].images.flatMap(\.tags))
+    let requested = NearImages(reference, registry)
+    let near: Text? = requested.list(among: docker.engines[engine].images.flatMap(\.tags))
     guard isLocal || near != nil else { return registry.reason(pulling: reference, for: .command) }
     return Reason(
-      .command, .missing(.image(wanted.text)),
-      Text("This machine has no image \(wanted.text)", "本机没有镜像 \(wanted.text)"),
+      .command, .missing(.image(requested.text)),
+      Text("This machine has no image \(requested.text)", "本机没有镜像 \(requested.text)"),
       fix: Text(
         "Correct the name or tag (no tag means :latest), or add it with docker tag",
         "改正名称或标签（不写标签就表示 :latest），或用 docker tag 添加它"), evidence: [Evidence("docker images")]
@@ -44,12 +44,12 @@ extension DockerEnvironment {
 
   /// Reports a near miss in a request that needs a local image, such as a push.
   mutating func reportMissingImage(_ reference: String, on engine: Int) {
-    let wanted = NearImages(reference, registry)
+    let requested = NearImages(reference, registry)
     guard docker.engines[engine].image(reference) == nil,
-      let names = wanted.list(among: docker.engines[engine].images.flatMap(\.tags))
+      let names = requested.list(among: docker.engines[engine].images.flatMap(\.tags))
     else { return }
     limitations.report(
-      wanted.mistake(
+      requested.mistake(
         Text(
           "You have \(names.english); docker tag gives an image another name.",
           "你有 \(names.chinese)；docker tag 可以为镜像添加别的名称。")))
@@ -96,20 +96,21 @@ private struct NearImages {
 
   /// True for a missing or different registry or account, and for a typo.
   private func isSimilar(_ other: ImageName) -> Bool {
-    let own = FamiliarName.repository(name)
-    let theirs = FamiliarName.repository(other)
-    if theirs.hasSuffix("/" + own) { return true }
+    let repository = FamiliarName.repository(name)
+    let otherRepository = FamiliarName.repository(other)
+    if otherRepository.hasSuffix("/" + repository) { return true }
     // Another account's image of the same name, such as bitnami/kafka, may really exist.
     if other.shortName == name.shortName {
       return other.tag == name.tag
-        && (hasTag || own.hasSuffix("/" + theirs) && theirs.contains("/"))
+        && (hasTag || repository.hasSuffix("/" + otherRepository) && otherRepository.contains("/"))
     }
-    return (other.tag == name.tag || !hasTag) && own.count > 3 && isTypo(own, theirs)
+    return (other.tag == name.tag || !hasTag) && repository.count > 3
+      && isTypo(repository, otherRepository)
   }
 
   /// True when one character is added, dropped or replaced, or two neighbors are swapped.
-  private func isTypo(_ one: String, _ other: String) -> Bool {
-    var left = Array(one.utf8)[...]
+  private func isTypo(_ text: String, _ other: String) -> Bool {
+    var left = Array(text.utf8)[...]
     var right = Array(other.utf8)[...]
     while let byte = left.first, byte == right.first {
       left = left.dropFirst()
@@ -125,7 +126,8 @@ private struct NearImages {
 }
 
 extension DockerEnvironment {
-  /// The note for a pull that fails: a mistake with one of the learner's images, or an image outside the catalogue.
+  /// The note for a failed pull: either a mistake with one of the learner's images, or an image
+  /// that is not in the catalog.
   package func limitation(pulling reference: String) -> Limitation? {
     mistake(pulling: reference) ?? registry.limitation(pulling: reference)
   }

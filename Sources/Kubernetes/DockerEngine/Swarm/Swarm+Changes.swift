@@ -2,7 +2,7 @@ import Simulation
 
 // Requests to a swarm's managers.
 extension Swarm {
-  /// Takes a request in; gives back why not.
+  /// Applies a request to the swarm's state. Returns the error, or nil on success.
   mutating func change(
     _ request: SwarmRequest, at now: Instant, _ effects: inout [SwarmEffect]
   ) -> DockerResponse? {
@@ -29,24 +29,24 @@ extension Swarm {
   // MARK: Nodes
 
   private mutating func change(_ name: String, _ change: SwarmNodeChange) -> DockerResponse? {
-    guard let place = node(name) else { return missing("node", name) }
-    if change.isManager == false, nodes[place].isManager, nodes.count(where: \.isManager) == 1 {
+    guard let index = node(name) else { return missing("node", name) }
+    if change.isManager == false, nodes[index].isManager, nodes.count(where: \.isManager) == 1 {
       return .failure(
         400,
         "rpc error: code = FailedPrecondition desc = attempting to demote the last manager of the swarm"
       )
     }
-    nodes[place].availability = change.availability ?? nodes[place].availability
-    nodes[place].isManager = change.isManager ?? nodes[place].isManager
+    nodes[index].availability = change.availability ?? nodes[index].availability
+    nodes[index].isManager = change.isManager ?? nodes[index].isManager
     for (name, value) in change.labels {
-      nodes[place].labels[name] = value.isEmpty ? nil : value
+      nodes[index].labels[name] = value.isEmpty ? nil : value
     }
     return nil
   }
 
   private mutating func removeNode(_ name: String, force: Bool) -> DockerResponse? {
-    guard let place = node(name) else { return missing("node", name) }
-    let node = nodes[place]
+    guard let index = node(name) else { return missing("node", name) }
+    let node = nodes[index]
     if node.isManager {
       return .failure(
         400,
@@ -59,13 +59,14 @@ extension Swarm {
         "rpc error: code = FailedPrecondition desc = node \(node.id) is not down and can't be removed"
       )
     }
-    nodes.remove(at: place)
+    nodes.remove(at: index)
     return nil
   }
 
   // MARK: Services
 
-  /// Published ports are taken for all of a swarm.
+  /// Returns the error if another service publishes one of the spec's ports. A published port is
+  /// reserved on every node.
   private func conflict(_ spec: SwarmSpec, except id: String = "") -> DockerResponse? {
     for other in services where other.id != id {
       for port in spec.template.ports
@@ -79,21 +80,21 @@ extension Swarm {
     return nil
   }
 
-  /// Gives ports that nobody has chosen a number from 30000 on.
-  private func numbered(_ spec: SwarmSpec) -> SwarmSpec {
+  /// Assigns each unspecified published port a free number from 30000 to 32767.
+  private func assigningPorts(_ spec: SwarmSpec) -> SwarmSpec {
     var spec = spec
     var taken = services.flatMap(\.spec.template.ports).map(\.host)
-    for place in spec.template.ports.indices where spec.template.ports[place].host == 0 {
+    for index in spec.template.ports.indices where spec.template.ports[index].host == 0 {
       let free = (UInt16(30_000)...32_767).first { !taken.contains($0) } ?? 30_000
       taken.append(free)
-      spec.template.ports[place].host = free
+      spec.template.ports[index].host = free
     }
     return spec
   }
 
-  private mutating func create(_ wanted: SwarmSpec, at now: Instant) -> DockerResponse? {
+  private mutating func create(_ requested: SwarmSpec, at now: Instant) -> DockerResponse? {
     let id = newID()
-    var spec = numbered(wanted)
+    var spec = assigningPorts(requested)
     if spec.name.isEmpty { spec.name = "service_" + id.prefix(8) }
     if services.contains(where: { $0.spec.name == spec.name }) {
       return .failure(
@@ -107,46 +108,46 @@ extension Swarm {
   }
 
   private mutating func update(
-    _ name: String, _ wanted: SwarmSpec, at now: Instant
+    _ name: String, _ requested: SwarmSpec, at now: Instant
   ) -> DockerResponse? {
-    guard let place = service(name) else { return missing("service", name) }
-    let spec = numbered(wanted)
-    if let conflict = conflict(spec, except: services[place].id) { return conflict }
-    set(place, spec, as: .updating, at: now)
+    guard let index = service(name) else { return missing("service", name) }
+    let spec = assigningPorts(requested)
+    if let conflict = conflict(spec, except: services[index].id) { return conflict }
+    set(index, spec, as: .updating, at: now)
     return nil
   }
 
   private mutating func set(
-    _ place: Int, _ spec: SwarmSpec, as update: SwarmService.Update, at now: Instant
+    _ index: Int, _ spec: SwarmSpec, as update: SwarmService.Update, at now: Instant
   ) {
-    let old = services[place].spec
-    services[place].previous = old
-    services[place].spec = spec
-    services[place].updated = now
-    services[place].nextReplacement = now
+    let old = services[index].spec
+    services[index].previous = old
+    services[index].spec = spec
+    services[index].updated = now
+    services[index].nextReplacement = now
     guard spec.template != old.template else { return }
-    services[place].update = update
-    services[place].updateMessage =
+    services[index].update = update
+    services[index].updateMessage =
       update == .updating ? "update in progress" : "rollback in progress"
   }
 
   private mutating func rollBack(_ name: String, at now: Instant) -> DockerResponse? {
-    guard let place = service(name) else { return missing("service", name) }
-    guard let previous = services[place].previous else {
+    guard let index = service(name) else { return missing("service", name) }
+    guard let previous = services[index].previous else {
       return .failure(
         400,
-        "rpc error: code = FailedPrecondition desc = service \(services[place].id) does not have a previous spec"
+        "rpc error: code = FailedPrecondition desc = service \(services[index].id) does not have a previous spec"
       )
     }
-    set(place, previous, as: .rollingBack, at: now)
+    set(index, previous, as: .rollingBack, at: now)
     return nil
   }
 
   private mutating func remove(
     _ name: String, _ effects: inout [SwarmEffect]
   ) -> DockerResponse? {
-    guard let place = service(name) else { return missing("service", name) }
-    let id = services.remove(at: place).id
+    guard let index = service(name) else { return missing("service", name) }
+    let id = services.remove(at: index).id
     for task in tasks.indices where tasks[task].service == id {
       tasks[task].wanted = .remove
       if !tasks[task].container.isEmpty, !tasks[task].state.isOver {
@@ -158,21 +159,21 @@ extension Swarm {
 
   // MARK: Tasks
 
-  /// A task's container has ended.
-  mutating func end(_ place: Int, _ status: Int32, at now: Instant) {
-    if !tasks[place].isWanted {
-      move(place, to: .shutdown, at: now)
+  /// Records the exit of a task's container.
+  mutating func end(_ index: Int, _ status: Int32, at now: Instant) {
+    if !tasks[index].isWanted {
+      move(index, to: .shutdown, at: now)
     } else if status == 0 {
-      move(place, to: .complete, at: now)
+      move(index, to: .complete, at: now)
     } else {
-      tasks[place].problem = "task: non-zero exit (\(status))"
-      move(place, to: .failed, at: now)
+      tasks[index].problem = "task: non-zero exit (\(status))"
+      move(index, to: .failed, at: now)
     }
   }
 
-  /// A node cannot do what a task needs.
-  mutating func refuse(_ place: Int, _ problem: String, at now: Instant) {
-    tasks[place].problem = problem
-    move(place, to: .rejected, at: now)
+  /// Marks a task as rejected by its node.
+  mutating func refuse(_ index: Int, _ problem: String, at now: Instant) {
+    tasks[index].problem = problem
+    move(index, to: .rejected, at: now)
   }
 }

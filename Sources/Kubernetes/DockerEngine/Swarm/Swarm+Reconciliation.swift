@@ -1,41 +1,43 @@
 import Simulation
 
-// The work of the leader: tasks are brought to what services ask for. A task is never repaired, it gets a successor.
+// The leader's orchestration, which makes tasks match their services. A task is never restarted,
+// but is replaced by a new one.
 extension Swarm {
-  /// Looks at everything once and does what is missing; what nodes have to do for it is in `effects`.
+  /// Runs one reconciliation pass. The work for nodes is appended to `effects`.
   mutating func reconcile(at now: Instant, _ effects: inout [SwarmEffect]) {
     guard !leader.isEmpty else { return }
     for service in services.indices {
-      succeedEnded(services[service], at: now, &effects)
-      count(services[service], at: now, &effects)
+      replaceEnded(services[service], at: now, &effects)
+      scale(services[service], at: now, &effects)
       replaceOld(service, at: now, &effects)
     }
     for task in tasks.indices { assign(task, at: now, &effects) }
     for task in tasks.indices { begin(task, at: now, &effects) }
-    forget(&effects)
+    pruneHistory(&effects)
   }
 
   private func isUsable(_ id: String) -> Bool {
     nodes.contains { $0.id == id && $0.isReady && $0.availability != .drain }
   }
 
-  /// The tasks of a service that are to run, by place.
+  /// Returns the indices of a service's tasks that should be running.
   private func live(_ service: SwarmService) -> [Int] {
     tasks.indices.filter { tasks[$0].service == service.id && tasks[$0].isWanted }
   }
 
-  // MARK: Successors
+  // MARK: Replacements
 
-  /// A task that has ended, or is on a node that is gone, gets a successor where the service says so.
-  private mutating func succeedEnded(
+  /// Replaces the tasks that have ended or whose node is unavailable, if the restart policy allows
+  /// it.
+  private mutating func replaceEnded(
     _ service: SwarmService, at now: Instant, _ effects: inout [SwarmEffect]
   ) {
-    for place in live(service) {
-      let task = tasks[place]
+    for index in live(service) {
+      let task = tasks[index]
       let isLost = !task.node.isEmpty && !isUsable(task.node)
       guard task.state.isOver || isLost else { continue }
       noteFailure(of: task, service.id)
-      end(place, as: .shutdown, &effects)
+      end(index, as: .shutdown, &effects)
       let restart = service.spec.template.restart
       let failures = tasks.count {
         $0.service == service.id && $0.slot == task.slot && $0.node == task.node && !$0.isWanted
@@ -55,13 +57,13 @@ extension Swarm {
   }
 
   private mutating func end(
-    _ place: Int, as wanted: SwarmTask.State, _ effects: inout [SwarmEffect]
+    _ index: Int, as desiredState: SwarmTask.State, _ effects: inout [SwarmEffect]
   ) {
-    tasks[place].wanted = wanted
-    if !tasks[place].container.isEmpty, !tasks[place].state.isOver {
-      effects.append(.stop(task: tasks[place].id))
-    } else if tasks[place].container.isEmpty {
-      tasks[place].state = tasks[place].state.isOver ? tasks[place].state : .shutdown
+    tasks[index].wanted = desiredState
+    if !tasks[index].container.isEmpty, !tasks[index].state.isOver {
+      effects.append(.stop(task: tasks[index].id))
+    } else if tasks[index].container.isEmpty {
+      tasks[index].state = tasks[index].state.isOver ? tasks[index].state : .shutdown
     }
   }
 
@@ -79,12 +81,13 @@ extension Swarm {
     if notBefore > now { effects.append(.wake(.begin(task: task.id), after: notBefore - now)) }
   }
 
-  // MARK: Numbers
+  // MARK: Scaling
 
-  private mutating func count(
+  /// Adds or removes tasks to match the replica count, or to give each node one in global mode.
+  private mutating func scale(
     _ service: SwarmService, at now: Instant, _ effects: inout [SwarmEffect]
   ) {
-    guard let wanted = service.spec.replicas else {
+    guard let replicas = service.spec.replicas else {
       for node in nodes where node.isReady && node.availability == .active {
         let hasOne = tasks.contains {
           $0.service == service.id && $0.node == node.id
@@ -98,26 +101,26 @@ extension Swarm {
       return
     }
     var live = live(service)
-    while live.count > wanted {
-      // The fullest node gives first, so that the rest stays spread.
-      let spread = live.map { (place: $0, node: tasks[$0].node, slot: tasks[$0].slot) }
-      let loads = spread.map { one in (spread.count { $0.node == one.node }, one.slot) }
+    while live.count > replicas {
+      // Remove from the node with the most tasks first, so that the rest stay spread.
+      let spread = live.map { (index: $0, node: tasks[$0].node, slot: tasks[$0].slot) }
+      let loads = spread.map { entry in (spread.count { $0.node == entry.node }, entry.slot) }
       guard let fullest = loads.indices.max(by: { loads[$0] < loads[$1] }) else { return }
-      end(spread[fullest].place, as: .remove, &effects)
+      end(spread[fullest].index, as: .remove, &effects)
       live.remove(at: fullest)
       // Earlier tasks of the same slot are removed too.
-      for place in tasks.indices
-      where tasks[place].service == service.id && tasks[place].slot == spread[fullest].slot {
-        tasks[place].wanted = .remove
+      for index in tasks.indices
+      where tasks[index].service == service.id && tasks[index].slot == spread[fullest].slot {
+        tasks[index].wanted = .remove
       }
     }
     // A slot stays taken when its task has finished and needs no replacement.
     let taken = tasks.filter { $0.service == service.id && $0.wanted != .remove }.map(\.slot)
-    let own = Set(taken)
+    let usedSlots = Set(taken)
     var slot = 1
-    var missing = wanted - own.count
+    var missing = replicas - usedSlots.count
     while missing > 0 {
-      if !own.contains(slot) {
+      if !usedSlots.contains(slot) {
         add(service, slot: slot, notBefore: now, at: now, &effects)
         missing -= 1
       }
@@ -129,9 +132,9 @@ extension Swarm {
 
   /// Replaces tasks that were made from an older spec, a few at a time.
   private mutating func replaceOld(
-    _ place: Int, at now: Instant, _ effects: inout [SwarmEffect]
+    _ index: Int, at now: Instant, _ effects: inout [SwarmEffect]
   ) {
-    let service = services[place]
+    let service = services[index]
     let live = live(service)
     let old = live.filter { tasks[$0].template != service.spec.template }
     guard service.update == .updating || service.update == .rollingBack else { return }
@@ -141,8 +144,8 @@ extension Swarm {
     if old.isEmpty {
       guard coming == 0 else { return }
       let isBack = service.update == .rollingBack
-      services[place].update = isBack ? .rolledBack : .completed
-      services[place].updateMessage = isBack ? "rollback completed" : "update completed"
+      services[index].update = isBack ? .rolledBack : .completed
+      services[index].updateMessage = isBack ? "rollback completed" : "update completed"
       return
     }
     guard now >= service.nextReplacement else { return }
@@ -155,9 +158,9 @@ extension Swarm {
     }
   }
 
-  /// A task that runs lets an update go on, after the pause that was asked for.
-  mutating func noteStart(of place: Int, at now: Instant, _ effects: inout [SwarmEffect]) {
-    guard let service = services.firstIndex(where: { $0.id == tasks[place].service }),
+  /// Lets a rolling update continue after a task has started and the update delay has passed.
+  mutating func noteStart(of index: Int, at now: Instant, _ effects: inout [SwarmEffect]) {
+    guard let service = services.firstIndex(where: { $0.id == tasks[index].service }),
       services[service].update == .updating || services[service].update == .rollingBack
     else { return }
     let pause = services[service].spec.updateDelay
@@ -165,21 +168,21 @@ extension Swarm {
     effects.append(.wake(.goOn, after: pause))
   }
 
-  /// A new task that fails holds an update up, or takes it back.
+  /// Pauses or rolls back an update when one of its new tasks fails.
   private mutating func noteFailure(of task: SwarmTask, _ id: String) {
     guard task.state == .failed || task.state == .rejected,
-      let place = services.firstIndex(where: { $0.id == id }),
-      services[place].update == .updating, task.template == services[place].spec.template
+      let index = services.firstIndex(where: { $0.id == id }),
+      services[index].update == .updating, task.template == services[index].spec.template
     else { return }
-    if services[place].spec.rollsBack, let previous = services[place].previous {
-      services[place].spec = previous
-      services[place].previous = nil
-      services[place].update = .rollingBack
-      services[place].updateMessage =
+    if services[index].spec.rollsBack, let previous = services[index].previous {
+      services[index].spec = previous
+      services[index].previous = nil
+      services[index].update = .rollingBack
+      services[index].updateMessage =
         "update rolled back due to failure or early termination of task \(task.id)"
     } else {
-      services[place].update = .paused
-      services[place].updateMessage =
+      services[index].update = .paused
+      services[index].updateMessage =
         "update paused due to failure or early termination of task \(task.id)"
     }
   }
@@ -191,7 +194,7 @@ extension Swarm {
       let isEqual = !text.contains("!=")
       guard let sign = text.firstRange(of: isEqual ? "==" : "!=") else { return false }
       let name = text[..<sign.lowerBound].filter { $0 != " " }
-      let wanted = text[sign.upperBound...].filter { $0 != " " }
+      let expected = text[sign.upperBound...].filter { $0 != " " }
       let value: String
       switch name {
       case "node.id": value = node.id
@@ -201,15 +204,15 @@ extension Swarm {
         value = node.labels[String(label.dropFirst(12))] ?? ""
       default: return false
       }
-      return (value == wanted) == isEqual
+      return (value == expected) == isEqual
     }
   }
 
-  /// Gives a task a node: the one with the fewest tasks of its service, then the fewest at all.
+  /// Assigns a task to the node with the fewest tasks of its service, and then the fewest in total.
   private mutating func assign(
-    _ place: Int, at now: Instant, _ effects: inout [SwarmEffect]
+    _ index: Int, at now: Instant, _ effects: inout [SwarmEffect]
   ) {
-    let task = tasks[place]
+    let task = tasks[index]
     guard task.isWanted, task.state == .new || task.state == .pending else { return }
     let all = tasks
     func load(_ node: SwarmNode, _ service: String?) -> Int {
@@ -224,28 +227,29 @@ extension Swarm {
         })
       else {
         var reasons: [String] = []
-        func tell(_ count: Int, _ text: String) {
-          if count > 0 { reasons.append("\(text) \(count) node\(count == 1 ? "" : "s")") }
+        if !open.isEmpty {
+          reasons.append(
+            "scheduling constraints not satisfied on \(open.count) node\(open.count == 1 ? "" : "s")"
+          )
         }
-        tell(open.count, "scheduling constraints not satisfied on")
         let closed = nodes.count - open.count
         if closed > 0 {
           reasons.append("\(closed) node\(closed == 1 ? "" : "s") not available for new tasks")
         }
-        tasks[place].problem = "no suitable node (\(reasons.joined(separator: "; ")))"
-        if task.state == .new { move(place, to: .pending, at: now) }
+        tasks[index].problem = "no suitable node (\(reasons.joined(separator: "; ")))"
+        if task.state == .new { move(index, to: .pending, at: now) }
         return
       }
-      tasks[place].node = best.id
+      tasks[index].node = best.id
     }
-    tasks[place].problem = ""
-    move(place, to: .assigned, at: now)
+    tasks[index].problem = ""
+    move(index, to: .assigned, at: now)
     effects.append(.prepare(task: task.id))
   }
 
-  /// Starts a task whose pause is over and whose predecessor has ended.
-  private mutating func begin(_ place: Int, at now: Instant, _ effects: inout [SwarmEffect]) {
-    let task = tasks[place]
+  /// Starts a task whose restart delay has passed and whose predecessor has ended.
+  private mutating func begin(_ index: Int, at now: Instant, _ effects: inout [SwarmEffect]) {
+    let task = tasks[index]
     guard task.wanted == .ready, now >= task.notBefore else { return }
     let isAlone = !tasks.contains { other in
       other.id != task.id && other.service == task.service && other.slot == task.slot
@@ -253,20 +257,20 @@ extension Swarm {
         && isUsable(other.node)
     }
     guard isAlone, task.state == .ready else { return }
-    tasks[place].wanted = .running
-    move(place, to: .starting, at: now)
+    tasks[index].wanted = .running
+    move(index, to: .starting, at: now)
     effects.append(.run(task: task.id))
   }
 
-  mutating func move(_ place: Int, to state: SwarmTask.State, at now: Instant) {
-    tasks[place].state = state
-    tasks[place].since = now
+  mutating func move(_ index: Int, to state: SwarmTask.State, at now: Instant) {
+    tasks[index].state = state
+    tasks[index].since = now
   }
 
-  // MARK: The past
+  // MARK: History
 
   /// Prunes the task history: five tasks are kept per slot.
-  private mutating func forget(_ effects: inout [SwarmEffect]) {
+  private mutating func pruneHistory(_ effects: inout [SwarmEffect]) {
     var kept: [SwarmTask] = []
     for task in tasks.reversed() {
       let isGone = !services.contains { $0.id == task.service }

@@ -1,16 +1,16 @@
 import Resources
 import Simulation
 
-/// Machines whose engines keep services going together, as their managers have it (swarmkit).
+/// The state of a swarm as its managers store it (swarmkit).
 package struct Swarm: Sendable {
   package let id: String
   /// In the order in which they joined.
   package internal(set) var nodes: [SwarmNode] = []
   package internal(set) var services: [SwarmService] = []
   package internal(set) var networks: [SwarmNetwork] = []
-  /// In the order in which they were made.
+  /// In creation order.
   package internal(set) var tasks: [SwarmTask] = []
-  /// The manager that decides; empty while most managers cannot reach each other.
+  /// The leader's node ID. Empty while the managers have no quorum.
   package internal(set) var leader = ""
   package private(set) var workerToken = ""
   package private(set) var managerToken = ""
@@ -26,14 +26,14 @@ package struct Swarm: Sendable {
 
   mutating func newID() -> String { random.digits36(25) }
 
-  /// Makes a token worthless that others may know.
+  /// Replaces the workers' or the managers' join token.
   mutating func rotate(forManagers: Bool) {
     let token = forManagers ? managerToken : workerToken
     let new = String(token.dropLast(25)) + random.digits36(25)
     if forManagers { managerToken = new } else { workerToken = new }
   }
 
-  // MARK: Finding things by what people call them
+  // MARK: Lookup
 
   package func node(_ name: String) -> Int? {
     nodes.firstIndex { $0.id == name || $0.host == name }
@@ -47,13 +47,14 @@ package struct Swarm: Sendable {
 
   package func task(_ id: String) -> Int? { tasks.firstIndex { $0.id == id } }
 
-  /// As lists show a task: `web.1`, or by its node where every node has one.
+  /// Returns a task's display name, such as `web.1`. A global service's task has its node ID in
+  /// place of the slot.
   package func name(of task: SwarmTask) -> String {
     let service = services.first { $0.id == task.service }?.spec.name ?? task.service
     return "\(service).\(task.slot == 0 ? task.node : String(task.slot))"
   }
 
-  /// How many of a service's tasks run, and how many there are to be.
+  /// Returns the running and desired numbers of a service's tasks.
   package func count(of service: SwarmService) -> (running: Int, wanted: Int) {
     let live = tasks.filter { $0.service == service.id && $0.isWanted }
     let running = live.count { task in
@@ -64,7 +65,7 @@ package struct Swarm: Sendable {
 }
 
 extension Random {
-  /// So many digits in base 36, as swarmkit's identities have them.
+  /// Returns random base-36 digits, the format of swarmkit's IDs.
   fileprivate mutating func digits36(_ count: Int) -> String {
     let alphabet = Array("0123456789abcdefghijklmnopqrstuvwxyz")
     return String((0..<count).map { _ in alphabet[below(36)] })
@@ -80,19 +81,19 @@ package struct SwarmNode: Hashable, Sendable {
   package let address: String
   package internal(set) var isManager: Bool
   package internal(set) var availability = Availability.active
-  /// False for one that was not heard of for too long.
+  /// False once the node's heartbeats have timed out.
   package internal(set) var isReady = true
   package internal(set) var labels = StringMap()
   package let joined: Instant
-  /// When it was last heard of.
+  /// The time of the node's last heartbeat.
   var seen: Instant
-  /// It has left by itself, and the others still have it in their list.
+  /// True if the node has left the swarm but has not been removed from the managers' list.
   private(set) var hasLeft = false
 
   mutating func leave() { hasLeft = true }
 }
 
-/// The pattern of all tasks of a service; a change makes them all anew.
+/// The template of a service's tasks. Any change replaces all of them.
 package struct SwarmTemplate: Hashable, Sendable {
   /// Image, command, variables, mounts and limits.
   package var order = DockerCreateOptions()
@@ -102,13 +103,13 @@ package struct SwarmTemplate: Hashable, Sendable {
   /// `node.role == worker`.
   package var constraints: [String] = []
   package var restart = SwarmRestart()
-  /// Grows with each `--force`.
+  /// Increases with each `docker service update --force`.
   package var force = 0
 
   package init() {}
 }
 
-/// The rule by which a task that has ended gets a successor.
+/// The restart policy, which decides whether an ended task is replaced.
 package struct SwarmRestart: Hashable, Sendable {
   package enum Condition: String, Hashable, Sendable {
     case none, any
@@ -126,7 +127,7 @@ package struct SwarmRestart: Hashable, Sendable {
 /// The desired state of a service.
 package struct SwarmSpec: Hashable, Sendable {
   package var name = ""
-  /// Nil for one on every node (`--mode global`).
+  /// Nil for one task on every node (`--mode global`).
   package var replicas: Int? = 1
   package var labels = StringMap()
   package var template = SwarmTemplate()
@@ -157,13 +158,15 @@ package struct SwarmService: Hashable, Sendable {
   var nextReplacement = Instant.zero
 }
 
-/// One container's worth of a service, on one node for ever: when it ends, another task takes its place.
+/// One container of a service. A task never moves or restarts. When it ends, a new task replaces
+/// it.
 package struct SwarmTask: Hashable, Sendable {
-  /// In the order in which a task goes through them.
+  /// In lifecycle order.
   package enum State: String, Hashable, Sendable, CaseIterable {
     case new, pending, assigned, preparing, ready, starting, running, complete, shutdown, failed
     case rejected, remove
 
+    /// True for the states after `running`.
     package var isOver: Bool { (Self.allCases.firstIndex(of: self) ?? 0) > 6 }
   }
 
@@ -173,16 +176,17 @@ package struct SwarmTask: Hashable, Sendable {
   package let slot: Int
   package internal(set) var node = ""
   package let template: SwarmTemplate
+  /// The desired state.
   package internal(set) var wanted = State.running
-  /// It starts no earlier: after a failure there is a pause.
+  /// The earliest start time, which implements the restart delay.
   var notBefore = Instant.zero
   package internal(set) var state = State.new
-  /// Since when it is in its state.
+  /// When the task entered its current state.
   package internal(set) var since: Instant
   package let created: Instant
   package internal(set) var problem = ""
   package internal(set) var container = ""
 
-  /// False for one that is to end, or has been replaced.
+  /// False if the task should stop or has been replaced.
   package var isWanted: Bool { !wanted.isOver }
 }

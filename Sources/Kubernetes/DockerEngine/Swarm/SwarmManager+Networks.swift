@@ -7,7 +7,7 @@ import Wire
 package struct SwarmNetwork: Hashable, Sendable {
   package let id: String
   package let name: String
-  /// The number by which its frames are told from others' on the way between machines.
+  /// The VXLAN ID.
   let tunnel: UInt32
   package let subnet: String
   package let labels: StringMap
@@ -16,14 +16,14 @@ package struct SwarmNetwork: Hashable, Sendable {
 }
 
 extension Swarm {
-  /// Makes a network; gives back why not.
+  /// Creates an overlay network. Returns the error, or nil on success.
   mutating func makeNetwork(
-    _ name: String, subnet given: String, labels: StringMap, isAttachable: Bool
+    _ name: String, subnet requested: String, labels: StringMap, isAttachable: Bool
   ) -> DockerResponse? {
     guard !networks.contains(where: { $0.name == name }) else {
       return .failure(409, "network with name \(name) already exists")
     }
-    let subnet = given.isEmpty ? freeSubnet : given
+    let subnet = requested.isEmpty ? freeSubnet : requested
     guard CIDR(parsing: subnet) != nil else {
       return .failure(400, "invalid subnet \(subnet): invalid CIDR block notation")
     }
@@ -34,34 +34,35 @@ extension Swarm {
     return nil
   }
 
-  /// 10.0.0.0/24 is that of published ports.
+  /// The first unused /24. 10.0.0.0/24 is reserved for the ingress network.
   private var freeSubnet: String {
     let taken = networks.map(\.subnet)
     return (1...255).lazy.map { "10.0.\($0).0/24" }.first { !taken.contains($0) } ?? "10.1.0.0/24"
   }
 
   mutating func removeNetwork(_ name: String) -> DockerResponse? {
-    guard let place = networks.firstIndex(where: { $0.name == name || $0.id.hasPrefix(name) })
+    guard let index = networks.firstIndex(where: { $0.name == name || $0.id.hasPrefix(name) })
     else { return .failure(404, "network \(name) not found") }
-    let network = networks[place]
+    let network = networks[index]
     if let user = services.first(where: { $0.spec.template.networks.contains(network.name) }) {
       return .failure(
         400,
         "rpc error: code = FailedPrecondition desc = network \(network.id) is in use by service \(user.id)"
       )
     }
-    networks.remove(at: place)
+    networks.remove(at: index)
     return nil
   }
 }
 
-// Networks of swarms on their machines: a bridge on each, and VXLAN tunnels between them.
+// Implements overlay networks with a bridge on each machine and VXLAN tunnels between them.
 extension SwarmManager {
-  /// Managers know every network of a swarm; a worker gets one with the first task that needs it.
+  /// Syncs the overlay networks to the engines. Managers have every network, and a worker gets one
+  /// with the first task that needs it.
   static func spreadNetworks(
-    ofSwarm place: Int, cause: EventID, _ env: inout some DockerEnvironment
+    ofSwarm swarmIndex: Int, cause: EventID, _ env: inout some DockerEnvironment
   ) {
-    let swarm = env.docker.swarms[place]
+    let swarm = env.docker.swarms[swarmIndex]
     for node in swarm.nodes where !node.hasLeft {
       guard let engine = env.docker.engineIndex(on: node.host) else { continue }
       let gone = env.docker.engines[engine].networks.filter { network in
@@ -77,6 +78,7 @@ extension SwarmManager {
     }
   }
 
+  /// Creates an overlay network on a machine, unless it is already there.
   static func bring(
     _ network: SwarmNetwork, to host: String, cause: EventID?, _ env: inout some DockerEnvironment
   ) {
@@ -84,25 +86,27 @@ extension SwarmManager {
       !env.docker.engines[engine].networks.contains(where: { $0.name == network.name }),
       let range = CIDR(parsing: network.subnet), let swarm = env.docker.swarm(of: host)
     else { return }
-    var own = DockerNetwork(id: network.id, name: network.name, driver: "overlay")
-    own.scope = "swarm"
-    own.subnet = network.subnet
-    own.gateway = range.host(1).description
-    own.labels = network.labels
-    own.created = env.now
-    own.tunnel = network.tunnel
-    own.isAttachable = network.isAttachable
-    own.share = env.docker.swarms[swarm].nodes.firstIndex { $0.host == host && !$0.hasLeft } ?? 0
-    env.docker.engines[engine].networks.append(own)
-    DockerNetworking.makeBridge(own, on: host, cause: cause, &env)
+    var local = DockerNetwork(id: network.id, name: network.name, driver: "overlay")
+    local.scope = "swarm"
+    local.subnet = network.subnet
+    local.gateway = range.host(1).description
+    local.labels = network.labels
+    local.created = env.now
+    local.tunnel = network.tunnel
+    local.isAttachable = network.isAttachable
+    local.share = env.docker.swarms[swarm].nodes.firstIndex { $0.host == host && !$0.hasLeft } ?? 0
+    env.docker.engines[engine].networks.append(local)
+    DockerNetworking.makeBridge(local, on: host, cause: cause, &env)
   }
 
-  /// Tells every machine behind which other one each address is, as engines tell each other by gossip.
+  /// Adds the forwarding and neighbor entries for each remote container, which real engines
+  /// exchange by gossip.
   static func connectTunnels(
-    ofSwarm place: Int, cause: EventID, _ env: inout some DockerEnvironment
+    ofSwarm swarmIndex: Int, cause: EventID, _ env: inout some DockerEnvironment
   ) {
-    for network in env.docker.swarms[place].networks {
-      guard let first = env.docker.swarms[place].nodes.first(where: { !$0.hasLeft })?.host else {
+    for network in env.docker.swarms[swarmIndex].networks {
+      guard let first = env.docker.swarms[swarmIndex].nodes.first(where: { !$0.hasLeft })?.host
+      else {
         continue
       }
       let all = env.docker.members(of: network.name, around: first)

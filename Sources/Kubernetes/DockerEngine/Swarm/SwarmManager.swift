@@ -1,9 +1,10 @@
 import Machines
 import Simulation
 
-/// Swarm requests: machines join and leave, and the leader handles the rest.
+/// Handles Swarm requests. Any engine can create, join or leave a swarm, and the leader handles the
+/// rest.
 enum SwarmManager {
-  private static let notPart =
+  private static let notInSwarm =
     "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to connect this node to swarm and try again."
   private static let notManager =
     "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager."
@@ -21,36 +22,36 @@ enum SwarmManager {
     case .leave(let force): return leave(host, force: force, cause: cause, &env)
     default: break
     }
-    guard let place = env.docker.swarm(of: host),
-      let own = env.docker.swarms[place].nodes.last(where: { $0.host == host })
-    else { return .failure(503, Self.notPart) }
-    if request == .state { return .swarm(env.docker.swarms[place], node: own.id) }
-    guard own.isManager else { return .failure(503, Self.notManager) }
-    electLeader(ofSwarm: place, &env)
+    guard let swarmIndex = env.docker.swarm(of: host),
+      let thisNode = env.docker.swarms[swarmIndex].nodes.last(where: { $0.host == host })
+    else { return .failure(503, Self.notInSwarm) }
+    if request == .state { return .swarm(env.docker.swarms[swarmIndex], node: thisNode.id) }
+    guard thisNode.isManager else { return .failure(503, Self.notManager) }
+    electLeader(ofSwarm: swarmIndex, &env)
     guard
-      let leader = env.docker.swarms[place].nodes.first(where: {
-        $0.id == env.docker.swarms[place].leader
+      let leader = env.docker.swarms[swarmIndex].nodes.first(where: {
+        $0.id == env.docker.swarms[swarmIndex].leader
       }),
       reaches(host, leader.host, env)
     else { return .failure(500, Self.leaderless) }
-    if request == .look { return .swarm(env.docker.swarms[place], node: own.id) }
+    if request == .look { return .swarm(env.docker.swarms[swarmIndex], node: thisNode.id) }
     var effects: [SwarmEffect] = []
-    let problem = env.docker.swarms[place].change(request, at: env.now, &effects)
+    let problem = env.docker.swarms[swarmIndex].change(request, at: env.now, &effects)
     if let problem { return problem }
-    spreadNetworks(ofSwarm: place, cause: cause, &env)
-    reconcile(place, effects, cause: cause, &env)
-    return .swarm(env.docker.swarms[place], node: own.id)
+    spreadNetworks(ofSwarm: swarmIndex, cause: cause, &env)
+    reconcile(swarmIndex, effects, cause: cause, &env)
+    return .swarm(env.docker.swarms[swarmIndex], node: thisNode.id)
   }
 
   private static func beginSwarm(
-    on host: String, _ given: String, cause: EventID, _ env: inout some DockerEnvironment
+    on host: String, _ advertiseAddress: String, cause: EventID, _ env: inout some DockerEnvironment
   ) -> DockerResponse {
-    guard env.docker.swarm(of: host) == nil else { return .failure(503, Self.isMember) }
+    guard env.docker.swarm(of: host) == nil else { return .failure(503, Self.alreadyInSwarm) }
     guard let address = address(ofEngine: host, cause: cause, &env) else {
       return .failure(500, "could not find the system's IP address")
     }
-    let wanted = given.split(separator: ":").first.map(String.init) ?? address
-    guard wanted == address || wanted == "eth0" || wanted == "127.0.0.1" else {
+    let advertised = advertiseAddress.split(separator: ":").first.map(String.init) ?? address
+    guard advertised == address || advertised == "eth0" || advertised == "127.0.0.1" else {
       return .failure(
         400,
         "advertise address must be a non-zero IP address or network interface (with optional port number)"
@@ -58,30 +59,31 @@ enum SwarmManager {
     }
     env.docker.swarms.append(
       Swarm(seed: env.networkSeed &+ UInt64(env.docker.swarms.count) &+ 0x5AA3))
-    let place = env.docker.swarms.count - 1
-    enrol(
-      host, in: place, isManager: true, wanted == "127.0.0.1" ? wanted : address, cause: cause, &env
+    let swarmIndex = env.docker.swarms.count - 1
+    addNode(
+      host, in: swarmIndex, isManager: true, advertised == "127.0.0.1" ? advertised : address,
+      cause: cause, &env
     )
-    env.docker.swarms[place].leader = env.docker.swarms[place].nodes[0].id
-    scheduleSwarmBeat(place, cause: cause, &env)
-    return .swarm(env.docker.swarms[place], node: env.docker.swarms[place].leader)
+    env.docker.swarms[swarmIndex].leader = env.docker.swarms[swarmIndex].nodes[0].id
+    scheduleSwarmBeat(swarmIndex, cause: cause, &env)
+    return .swarm(env.docker.swarms[swarmIndex], node: env.docker.swarms[swarmIndex].leader)
   }
 
-  private static let isMember =
+  private static let alreadyInSwarm =
     "This node is already part of a swarm. Use \"docker swarm leave\" to leave this swarm and join another one."
 
   private static func join(
     _ token: String, _ remote: String, _ host: String, cause: EventID,
     _ env: inout some DockerEnvironment
   ) -> DockerResponse {
-    guard env.docker.swarm(of: host) == nil else { return .failure(503, Self.isMember) }
+    guard env.docker.swarm(of: host) == nil else { return .failure(503, Self.alreadyInSwarm) }
     guard let address = address(ofEngine: host, cause: cause, &env) else {
       return .failure(500, "could not find local IP address")
     }
     let parts = remote.split(separator: ":").map(String.init)
     let target = "\(parts.first ?? ""):\(parts.count > 1 ? parts[1] : "2377")"
     guard
-      let place = env.docker.swarms.firstIndex(where: { swarm in
+      let swarmIndex = env.docker.swarms.firstIndex(where: { swarm in
         swarm.nodes.contains { node in
           node.isManager && target == node.address + ":2377" && reaches(host, node.host, env)
         }
@@ -93,8 +95,8 @@ enum SwarmManager {
       )
     }
     guard
-      token == env.docker.swarms[place].workerToken
-        || token == env.docker.swarms[place].managerToken
+      token == env.docker.swarms[swarmIndex].workerToken
+        || token == env.docker.swarms[swarmIndex].managerToken
     else {
       return .failure(
         500,
@@ -102,38 +104,38 @@ enum SwarmManager {
           ? "rpc error: code = InvalidArgument desc = A valid join token is necessary to join this cluster"
           : "invalid join token")
     }
-    enrol(
-      host, in: place, isManager: token == env.docker.swarms[place].managerToken, address,
+    addNode(
+      host, in: swarmIndex, isManager: token == env.docker.swarms[swarmIndex].managerToken, address,
       cause: cause, &env)
-    reconcile(place, [], cause: cause, &env)
-    let own = env.docker.swarms[place].nodes.last?.id ?? ""
-    return .swarm(env.docker.swarms[place], node: own)
+    reconcile(swarmIndex, [], cause: cause, &env)
+    let nodeID = env.docker.swarms[swarmIndex].nodes.last?.id ?? ""
+    return .swarm(env.docker.swarms[swarmIndex], node: nodeID)
   }
 
-  private static func enrol(
-    _ host: String, in place: Int, isManager: Bool, _ address: String, cause: EventID,
+  private static func addNode(
+    _ host: String, in swarmIndex: Int, isManager: Bool, _ address: String, cause: EventID,
     _ env: inout some DockerEnvironment
   ) {
-    let id = env.docker.swarms[place].newID()
-    env.docker.swarms[place].nodes.append(
+    let id = env.docker.swarms[swarmIndex].newID()
+    env.docker.swarms[swarmIndex].nodes.append(
       SwarmNode(
         id: id, host: host, address: address, isManager: isManager, joined: env.now, seen: env.now))
     guard let engine = env.docker.engineIndex(on: host) else { return }
     var effects: [DockerEffect] = []
     env.docker.engines[engine].enterSwarm(at: env.now, &effects)
     DockerDaemon.apply(effects, on: host, cause: cause, &env)
-    spreadNetworks(ofSwarm: place, cause: cause, &env)
+    spreadNetworks(ofSwarm: swarmIndex, cause: cause, &env)
   }
 
   private static func leave(
     _ host: String, force: Bool, cause: EventID, _ env: inout some DockerEnvironment
   ) -> DockerResponse {
-    guard let place = env.docker.swarm(of: host),
-      let own = env.docker.swarms[place].nodes.lastIndex(where: { $0.host == host })
+    guard let swarmIndex = env.docker.swarm(of: host),
+      let nodeIndex = env.docker.swarms[swarmIndex].nodes.lastIndex(where: { $0.host == host })
     else { return .failure(503, "This node is not part of a swarm") }
-    let node = env.docker.swarms[place].nodes[own]
+    let node = env.docker.swarms[swarmIndex].nodes[nodeIndex]
     if node.isManager, !force {
-      let managers = env.docker.swarms[place].nodes.filter(\.isManager)
+      let managers = env.docker.swarms[swarmIndex].nodes.filter(\.isManager)
       let reachable = managers.count { reaches(host, $0.host, env) }
       var text =
         "You are attempting to leave the swarm on a node that is participating as a manager. "
@@ -161,13 +163,14 @@ enum SwarmManager {
       effects += shared.map { DockerEffect.removeNetwork($0) }
       DockerDaemon.apply(effects, on: host, cause: cause, &env)
     }
-    // The others only notice that it is silent; it stays in their list until somebody removes it.
-    env.docker.swarms[place].nodes[own].seen = .zero
-    env.docker.swarms[place].nodes[own].leave()
-    if !env.docker.swarms[place].nodes.contains(where: { $0.isManager && !$0.hasLeft }) {
-      env.docker.swarms.remove(at: place)
+    // The other nodes only notice the missing heartbeats. The node stays listed until
+    // `docker node rm`.
+    env.docker.swarms[swarmIndex].nodes[nodeIndex].seen = .zero
+    env.docker.swarms[swarmIndex].nodes[nodeIndex].leave()
+    if !env.docker.swarms[swarmIndex].nodes.contains(where: { $0.isManager && !$0.hasLeft }) {
+      env.docker.swarms.remove(at: swarmIndex)
     } else {
-      scheduleSwarmBeat(place, cause: cause, &env)
+      scheduleSwarmBeat(swarmIndex, cause: cause, &env)
     }
     DockerNetworking.publish(on: host, cause: cause, &env)
     return .done

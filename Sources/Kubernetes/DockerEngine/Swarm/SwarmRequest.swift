@@ -1,11 +1,11 @@
 import Resources
 import Simulation
 
-/// A request about a swarm, one case for each path of the engine's API.
+/// A request about a swarm. The cases follow the endpoints of the Engine API.
 package enum SwarmRequest: Hashable, Sendable {
-  /// All that a manager knows.
+  /// Reads the whole swarm, which only a manager can do.
   case look
-  /// The engine's own place in a swarm, which workers know too.
+  /// Reads the engine's own membership, which a worker can do too.
   case state
   case begin(address: String)
   case join(token: String, address: String)
@@ -39,39 +39,39 @@ package enum SwarmRequest: Hashable, Sendable {
   }
 }
 
-/// A change by `docker node update`, `promote` or `demote`; nil leaves a thing as it is.
+/// A change by `docker node update`, `promote` or `demote`. Nil leaves a setting unchanged.
 package struct SwarmNodeChange: Hashable, Sendable {
   package var availability: SwarmNode.Availability?
   package var isManager: Bool?
-  /// An empty value takes a label away.
+  /// An empty value removes a label.
   package var labels = StringMap()
 
   package init() {}
 }
 
-/// A moment for which a swarm has set its clock.
+/// A timer of a swarm.
 package enum SwarmWake: Hashable, Sendable {
-  /// The managers look which nodes are still there.
+  /// The managers check the nodes' heartbeats.
   case beat
   /// A node has the image of a task.
   case prepared(task: String)
-  /// The time between a task's end and its successor's start is over.
+  /// A task's restart delay has passed.
   case begin(task: String)
   /// The next tasks of an update may be replaced.
   case goOn
 
-  /// True for what repeats or waits out a pause: the world counts as settled meanwhile.
+  /// True for periodic timers and delays, which do not keep the world from being settled.
   var isBackground: Bool { if case .prepared = self { false } else { true } }
 }
 
-/// A thing that a swarm has one of its nodes do.
+/// An action that a swarm asks of one of its nodes.
 enum SwarmEffect: Hashable, Sendable {
   /// Fetches a task's image.
   case prepare(task: String)
-  /// Makes a task's container and starts it.
+  /// Creates and starts a task's container.
   case run(task: String)
   case stop(task: String)
-  /// A task is forgotten, and its container with it.
+  /// Removes the container of a task that was pruned from the history.
   case forget(container: String, node: String)
   case wake(SwarmWake, after: Milliseconds)
 }

@@ -47,7 +47,7 @@ package struct ProgramSearch {
       }
     }
     guard let path = image.path(ofProgram: FilePath.split(program).name) else { return false }
-    // Real images have links to their programs and further `PATH` entries, which the model omits.
+    // Real images have links to their programs and further `PATH` entries, which are omitted here.
     let isSearched: Bool =
       !program.contains("/") && Self.standardFolders.contains(FilePath.split(path).folder)
     return isSearched || file(path) == nil

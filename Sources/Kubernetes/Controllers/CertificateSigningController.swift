@@ -5,18 +5,18 @@ import Simulation
 import TLS
 import Tree
 
-/// Issues the certificates that somebody has approved, for the signers of Kubernetes itself
+/// Issues certificates for approved CertificateSigningRequests that name a built-in signer
 /// (`pkg/controller/certificates/signer`).
 enum CertificateSigningController {
-  /// The signers with what their certificates are for.
+  /// The extended key usage of each signer's certificates.
   private static let signers = [
     "kubernetes.io/kube-apiserver-client": "clientAuth",
     "kubernetes.io/kube-apiserver-client-kubelet": "clientAuth",
     "kubernetes.io/kubelet-serving": "serverAuth",
   ]
 
-  static func reconcile(_ look: inout Reconciliation) {
-    guard let object = look.cache.get(CertificateSigningRequest.self, look.key),
+  static func reconcile(_ context: inout Reconciliation) {
+    guard let object = context.cache.get(CertificateSigningRequest.self, context.key),
       object.status.certificate.isEmpty, let purpose = signers[object.spec.signerName]
     else { return }
     let types = object.status.conditions.map(\.type)
@@ -24,27 +24,28 @@ enum CertificateSigningController {
       return
     }
     var body = object.body
-    let word = purpose == "clientAuth" ? "client auth" : "server auth"
-    let problem: String? = problem(of: object.spec, needing: word)
+    let requiredUsage = purpose == "clientAuth" ? "client auth" : "server auth"
+    let problem: String? = problem(of: object.spec, needing: requiredUsage)
     guard problem == nil, let request = CertificateRequest(object) else {
       var condition = WorkloadCondition()
       condition.type = "Failed"
       condition.status = "True"
       condition.reason = "SignerValidationFailure"
       condition.message = problem ?? "unable to parse csr"
-      condition.lastUpdateTime = Time(look.now)
-      condition.lastTransitionTime = Time(look.now)
+      condition.lastUpdateTime = Time(context.now)
+      condition.lastTransitionTime = Time(context.now)
       body.status.conditions.append(condition)
-      return look.update(Object(object.metadata, body), subresource: "status")
+      return context.update(Object(object.metadata, body), subresource: "status")
     }
     let serial = SHA256.bytes(of: Array("serial \(object.uid)".utf8)).prefix(16)
+    // The default lifetime is one year. The fixed first byte keeps the serial number positive.
     let certificate = CertificateAuthority.cluster?.sign(
-      request.subject, request.key, purpose: purpose, from: look.now.unixSeconds,
+      request.subject, request.key, purpose: purpose, from: context.now.unixSeconds,
       seconds: Int64(object.spec.expirationSeconds ?? 31_536_000),
       serial: [0x10] + serial.dropFirst())
     guard let certificate else { return }
     body.status.certificate = Base64.encoded(certificate.pem.utf8)
-    look.update(Object(object.metadata, body), subresource: "status")
+    context.update(Object(object.metadata, body), subresource: "status")
   }
 
   /// Why the signer rejects the requested usages; nil if it accepts them.

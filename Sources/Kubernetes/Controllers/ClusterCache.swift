@@ -4,9 +4,12 @@ import Simulation
 import Store
 import Tree
 
-/// A component's cache of the cluster, filled by its watches: always a little behind the store.
+/// A component's watch cache, like client-go's informer stores. It can lag behind etcd.
+///
+/// A `kind` is an index in `Catalog`, and a slot is an object's fixed position in its kind's
+/// `Table`.
 package struct ClusterCache: Sendable {
-  private struct Owned: Hashable {
+  private struct OwnerKey: Hashable {
     let owner: TextKey
     let kind: Int
 
@@ -19,12 +22,12 @@ package struct ClusterCache: Sendable {
   }
 
   private var tables: [Table]
-  /// By kind and slot: where the object stands in its owner's list.
+  /// Each object's index in its owner's list in `owned`, by kind and slot.
   private var positions: [PagedArray<Int32>]
-  /// By the UID of the controller and the kind: the slots of what it manages, in the order of creation; -1 where one is
-  /// gone.
-  private var owned = PagedDictionary<Owned, PagedArray<Int32>>()
-  /// Pods that nobody manages, by namespace.
+  /// The slots of the objects that an owner controls, in creation order, by owner UID and kind. An
+  /// entry of -1 marks an object that was deleted or released.
+  private var owned = PagedDictionary<OwnerKey, PagedArray<Int32>>()
+  /// Pods without a controller, by namespace. They are the candidates for adoption.
   private var strayPods: [String: Table] = [:]
 
   package init(kinds: Int) {
@@ -32,22 +35,22 @@ package struct ClusterCache: Sendable {
     positions = Array(repeating: PagedArray(), count: kinds)
   }
 
-  /// Takes in one change and gives back the version that it replaces.
+  /// Applies a watch event and returns the object's previous version.
   @discardableResult
-  package mutating func apply(_ notice: WatchEvent) -> (any Record)? {
-    while tables.count <= notice.kind {
+  package mutating func apply(_ event: WatchEvent) -> (any Record)? {
+    while tables.count <= event.kind {
       tables.append(Table())
       positions.append(PagedArray())
     }
-    let key = notice.record.key
-    let new = notice.type == .deleted ? nil : notice.record
-    guard let (slot, old) = tables[notice.kind].place(key, new) else { return nil }
-    index(notice.kind, slot, old: old, new: new)
-    if notice.kind == Catalog.pods { indexStray(key, old: old, new: new) }
+    let key = event.record.key
+    let new = event.type == .deleted ? nil : event.record
+    guard let (slot, old) = tables[event.kind].place(key, new) else { return nil }
+    index(event.kind, slot, old: old, new: new)
+    if event.kind == Catalog.pods { indexStray(key, old: old, new: new) }
     return old
   }
 
-  /// The events that bring the cache to the state of a list.
+  /// The watch events that would make the cache match a fresh list, for use after a relist.
   package func changes(to list: ObjectList) -> [WatchEvent] {
     let known: Table = table(list.kind)
     let uids = Set(list.records.map(\.uid))
@@ -70,9 +73,9 @@ package struct ClusterCache: Sendable {
     let after = new?.controllerUID
     if before == after { return }
     while positions[kind].count <= slot { positions[kind].append(-1) }
-    if let before { owned[Owned(before, kind)]?[Int(positions[kind][slot])] = -1 }
+    if let before { owned[OwnerKey(before, kind)]?[Int(positions[kind][slot])] = -1 }
     if let after {
-      let list = Owned(after, kind)
+      let list = OwnerKey(after, kind)
       positions[kind][slot] = Int32(owned[list]?.count ?? 0)
       owned[list, default: PagedArray()].append(Int32(slot))
     }
@@ -88,7 +91,7 @@ package struct ClusterCache: Sendable {
     }
   }
 
-  /// How many kinds are known: those of every cluster and custom ones.
+  /// The number of kinds, both built-in and custom.
   package var kinds: Int { tables.count }
 
   package func table(_ kind: Int) -> Table { kind < tables.count ? tables[kind] : Table() }
@@ -101,10 +104,10 @@ package struct ClusterCache: Sendable {
     tables[Catalog.index(of: kind)].records.compactMap { $0 as? Object<K> }
   }
 
-  /// The objects that an owner manages, in the order of creation.
+  /// The objects whose controller has the UID `owner`, in creation order.
   package func managed<K: Kind>(_ kind: K.Type, by owner: String) -> [Object<K>] {
     let index = Catalog.index(of: kind)
-    guard let slots = owned[Owned(owner, index)] else { return [] }
+    guard let slots = owned[OwnerKey(owner, index)] else { return [] }
     return slots.compactMap { $0 < 0 ? nil : tables[index][slot: Int($0)] as? Object<K> }
   }
 

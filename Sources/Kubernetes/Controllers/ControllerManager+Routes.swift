@@ -3,13 +3,17 @@ import Resources
 import Simulation
 import Store
 
-/// Which controllers care for a change, and which key each has to look at (the informers' event handlers).
+/// Maps each watch event to the work queue keys that it affects, as the informers' event handlers
+/// do.
 extension ControllerManager {
+  /// A key to add to a controller's work queue.
   struct Route {
     let controller: ControllerName
     let key: ObjectKey
   }
 
+  /// Updates the controllers' indexes for a change, and returns the keys to reconcile. `old` is nil
+  /// for a creation, and `new` for a deletion.
   mutating func routes(
     _ kind: Int, old: (any Record)?, new: (any Record)?, _ now: Instant
   ) -> [Route] {
@@ -30,9 +34,9 @@ extension ControllerManager {
       addPodRoutes(old as? Object<Pod>, new as? Object<Pod>, &routes)
     case Catalog.namespaces:
       routes.append(Route(controller: .namespace, key: record.key))
-      let inside = ObjectKey(record.name, "")
-      routes.append(Route(controller: .serviceAccount, key: inside))
-      routes.append(Route(controller: .rootCAPublisher, key: inside))
+      let namespaceKey = ObjectKey(record.name, "")
+      routes.append(Route(controller: .serviceAccount, key: namespaceKey))
+      routes.append(Route(controller: .rootCAPublisher, key: namespaceKey))
     case Catalog.serviceAccounts where record.name == "default" && new == nil:
       routes.append(Route(controller: .serviceAccount, key: ObjectKey(record.namespace, "")))
     case Catalog.configMaps where record.name == RootCAPublisher.name && (new == nil || old != nil):
@@ -41,7 +45,7 @@ extension ControllerManager {
       nodes.observe(old as? Object<Node>, new as? Object<Node>, now)
       routes.append(Route(controller: .nodeLifecycle, key: record.key))
       if (new as? Object<Node>)?.spec.taints.isEmpty == false { evictions.hasSeenTaint = true }
-      if taintsDiffer(old as? Object<Node>, new as? Object<Node>) {
+      if noExecuteTaintsDiffer(old as? Object<Node>, new as? Object<Node>) {
         routes += evictions.podsToLookAt(on: record.name, cache)
           .map { Route(controller: .taintEviction, key: $0) }
       }
@@ -54,7 +58,7 @@ extension ControllerManager {
     return routes
   }
 
-  private func taintsDiffer(_ old: Object<Node>?, _ new: Object<Node>?) -> Bool {
+  private func noExecuteTaintsDiffer(_ old: Object<Node>?, _ new: Object<Node>?) -> Bool {
     let before = old?.spec.taints.filter { $0.effect == "NoExecute" } ?? []
     let after = new?.spec.taints.filter { $0.effect == "NoExecute" } ?? []
     return before != after
@@ -87,7 +91,7 @@ extension ControllerManager {
     }
   }
 
-  /// True when a pod update leaves its spec and node unchanged.
+  /// True if a pod update changes neither the spec nor the deletion timestamp.
   private func isStatusOnly(_ old: Object<Pod>?, _ new: Object<Pod>?) -> Bool {
     guard let old, let new else { return false }
     if old.metadata.isIdentical(to: new.metadata),
@@ -104,7 +108,7 @@ extension ControllerManager {
     ("DaemonSet", .daemonSet), ("StatefulSet", .statefulSet), ("Job", .job),
   ]
 
-  /// The owner that a pod has lost, and the one that it has.
+  /// Routes to the pod's current controller, and to its previous one if that changed.
   private func addOwnerRoutes(
     _ old: Object<Pod>?, _ new: Object<Pod>?, _ routes: inout [Route]
   ) {
@@ -116,13 +120,14 @@ extension ControllerManager {
 
   private func addRoute(toOwnerOf pod: Object<Pod>, _ routes: inout [Route]) {
     guard let owner = pod.metadata.controllerName,
-      let place = Self.podOwners.firstIndex(where: { $0.kind == owner.kind })
+      let index = Self.podOwners.firstIndex(where: { $0.kind == owner.kind })
     else { return }
     routes.append(
       Route(
-        controller: Self.podOwners[place].controller, key: ObjectKey(pod.namespace, owner.name)))
+        controller: Self.podOwners[index].controller, key: ObjectKey(pod.namespace, owner.name)))
   }
 
+  /// Routes to an object's previous and current controllers, if they are of the given `kind`.
   func owners(
     of old: (any Record)?, _ new: (any Record)?, _ kind: String, _ controller: ControllerName
   ) -> [Route] {
@@ -138,7 +143,8 @@ extension ControllerManager {
     return routes
   }
 
-  /// A pod without a manager may be adopted by whoever selects it.
+  /// Routes to the workloads whose selectors match a pod without a controller, since they may adopt
+  /// it.
   private func selectingSets(_ pod: Object<Pod>) -> [Route] {
     let labels = pod.metadata.labels
     guard !labels.isEmpty else { return [] }
@@ -149,16 +155,16 @@ extension ControllerManager {
       owner.namespace == pod.namespace && !owner.spec.selector.isEmpty
         && owner.spec.selector.allSatisfy { labels[$0.key] == $0.value }
     }
-    let numbered = cache.all(StatefulSet.self).filter {
+    let statefulSets = cache.all(StatefulSet.self).filter {
       $0.namespace == pod.namespace && $0.spec.selector?.requirements?.matches(labels) == true
     }
-    let daemons: [Object<DaemonSet>] = cache.all(DaemonSet.self).filter {
+    let daemonSets: [Object<DaemonSet>] = cache.all(DaemonSet.self).filter {
       $0.namespace == pod.namespace && $0.spec.selector?.requirements?.matches(labels) == true
     }
     return sets.map { Route(controller: .replicaSet, key: $0.key) }
-      + numbered.map { Route(controller: .statefulSet, key: $0.key) }
+      + statefulSets.map { Route(controller: .statefulSet, key: $0.key) }
       + controllers.map { Route(controller: .replicationController, key: $0.key) }
-      + daemons.map { Route(controller: .daemonSet, key: $0.key) }
+      + daemonSets.map { Route(controller: .daemonSet, key: $0.key) }
   }
 
   private func selectingDeployments(_ set: any Record) -> [Route] {

@@ -25,7 +25,8 @@ extension ControllerManager {
       routes.append(Route(controller: .endpoints, key: record.key))
       routes.append(Route(controller: .endpointSlice, key: record.key))
       routes += mirroringRoutes(record.key)
-    // Edited Endpoints stay as they are: `NewEndpointController` handles only their deletion.
+    // The endpoints controller does not revert an edit to Endpoints, because
+    // `NewEndpointController` watches only for their deletion.
     case Self.endpointsKind where new != nil: routes += mirroringRoutes(record.key)
     case Self.endpointsKind:
       if needsEndpoints(record.key) {
@@ -102,7 +103,8 @@ extension ControllerManager {
     return [Route(controller: .autoscaler, key: scaler.key)]
   }
 
-  /// A workload's size and owner change what the budgets of its pods allow.
+  /// Routes to the namespace's PodDisruptionBudgets when a workload's spec or owner changes,
+  /// because their expected pod counts depend on both.
   private func budgetRoutes(_ old: (any Record)?, _ new: (any Record)?) -> [Route] {
     guard let record = new ?? old, cache.table(Catalog.disruptionBudgets).count > 0 else {
       return []

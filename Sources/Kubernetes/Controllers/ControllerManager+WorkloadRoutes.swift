@@ -45,7 +45,7 @@ extension ControllerManager {
     guard let pod = new ?? old else { return }
     daemonSets.observe(old, new)
     if new == nil, let owner = pod.metadata.controllerName {
-      // A pod that has gone is news to its owner too.
+      // A pod's deletion also requeues its owner.
       if let controller = Self.podOwners.first(where: { $0.kind == owner.kind })?.controller,
         [.daemonSet, .statefulSet, .job].contains(controller)
       {

@@ -4,11 +4,21 @@ import Simulation
 import Store
 import Tree
 
-/// kube-controller-manager, or with a cloud, cloud-controller-manager: one process, one set of watch caches, many
-/// controllers with a work queue each.
+/// kube-controller-manager, or cloud-controller-manager if `cloud` is set. It is one process whose
+/// controllers share a watch cache and have one work queue each.
+///
+/// A watch event updates `cache` and is routed to work queue keys. Each `.work` timer then
+/// reconciles one key and sends the resulting requests. Two invariants hold:
+///
+/// - No key is reconciled until every watch has synced.
+/// - A key is not reconciled again until all of its requests have been answered. If one of them
+///   failed, the key is retried with exponential backoff.
+///
+/// The `+Routes`, `+WorkloadRoutes` and `+SupportRoutes` extensions route watch events, and
+/// `+Timing` applies flags. Extensions in `Holds` and `Storage` answer the `why` command.
 package struct ControllerManager: Sendable {
   /// A request in flight, with the controller and key that it was sent for.
-  private struct Errand: Sendable {
+  private struct PendingRequest: Sendable {
     let controller: ControllerName
     let key: ObjectKey
     let request: Request
@@ -17,16 +27,16 @@ package struct ControllerManager: Sendable {
   }
 
   /// The progress of the requests from one reconcile of a key.
-  private struct Round: Sendable {
+  private struct ReconcileProgress: Sendable {
     var outstanding = 0
     var hasFailed = false
   }
 
   package private(set) var cache: ClusterCache
   package private(set) var queues: [WorkQueue]
-  private var rounds = PagedDictionary<RoundKey, Round>()
-  private var errands = PagedDictionary<Int, Errand>()
-  private var tickets = 0
+  private var activeReconciles = PagedDictionary<ReconcileKey, ReconcileProgress>()
+  private var pendingRequests = PagedDictionary<Int, PendingRequest>()
+  private var lastTicket = 0
   private let component: Component
   private var recorder: EventRecorder
   private var reflectors: Reflectors
@@ -34,7 +44,7 @@ package struct ControllerManager: Sendable {
   private var deferredWork: [ControllerName] = []
   package var elector: Elector?
 
-  /// The controllers that `--controllers` leaves out.
+  /// The controllers that `--controllers` disables.
   package var disabled: [ControllerName] = []
   package var switches = Switches()
   /// `--terminated-pod-gc-threshold`; 0 keeps all terminated pods.
@@ -48,6 +58,7 @@ package struct ControllerManager: Sendable {
   var daemonSets = DaemonSetController()
   var volumes = VolumeBinder()
   var quotas = QuotaController()
+  /// The pods that each Service selects.
   var serviceMembers = SelectorIndex()
   var slices = EndpointSliceTracker()
   /// Nil in kube-controller-manager.
@@ -55,16 +66,17 @@ package struct ControllerManager: Sendable {
   var autoscalers = AutoscalerController()
   private var endpointsTriggers = TriggerTimes()
   private var sliceTriggers = TriggerTimes()
+  /// The pods that each PodDisruptionBudget selects.
   var budgetMembers = SelectorIndex()
-  /// Nodes that have gone and whose pods are to follow.
+  /// Deleted nodes whose pods the pod garbage collector deletes after its quarantine period.
   var goneNodes = Set<String>()
-  /// Nonexistent nodes that pods were bound to since the last check of the nodes.
+  /// Names of nonexistent nodes that pods were bound to since the last node monitor pass.
   var unknownNodes = Set<String>()
 
-  /// The answer of the resource metrics API when the autoscalers were last looked at.
+  /// The resource metrics API's response. The world refreshes it before each autoscaler reconcile.
   package var metrics = MetricsAnswer.unknown
 
-  private struct RoundKey: Hashable { let controller: Int, key: ObjectKey }
+  private struct ReconcileKey: Hashable { let controller: Int, key: ObjectKey }
 
   package init(kinds: Int, cloud: Cloud? = nil) {
     self.cloud = cloud
@@ -96,13 +108,13 @@ package struct ControllerManager: Sendable {
     effects.wake(.controllerManager, .monitorNodes, after: nodes.period, background: true)
   }
 
-  package mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
-    let old = cache.apply(notice)
-    let new = notice.type == .deleted ? nil : notice.record
-    let cloudWork = cloud?.work(for: notice.kind, old: old, new: new, cache)
+  package mutating func receive(_ event: WatchEvent, _ effects: inout Effects) {
+    let old = cache.apply(event)
+    let new = event.type == .deleted ? nil : event.record
+    let cloudWork = cloud?.work(for: event.kind, old: old, new: new, cache)
     let startsDeletion: Bool =
       old?.metadata.isBeingDeleted == false && new?.metadata.isBeingDeleted == true
-    for route in cloudWork ?? routes(notice.kind, old: old, new: new, effects.now) {
+    for route in cloudWork ?? routes(event.kind, old: old, new: new, effects.now) {
       if route.controller == .namespace, startsDeletion, switches.hasRealisticDelays,
         !disabled.contains(.namespace)
       {
@@ -117,44 +129,45 @@ package struct ControllerManager: Sendable {
     }
   }
 
-  /// The time that a controller needs to go over hundreds of pods; the changes of that time are handled together. Without
-  /// it, each change of one pod would cost a look at all of them. Nil for the few pods that most objects have.
+  /// The delay with which to batch changes for an object that has many pods, or nil for fewer than
+  /// 200. It models the time that a real reconcile takes, at 1 ms for 10 pods. Without it, each
+  /// change to one pod would cost a pass over all of them.
   private func batchTime(of route: Route) -> Milliseconds? {
     // A status can be edited to claim more pods than exist.
-    var all: Int { cache.table(Catalog.pods).count }
+    var totalPods: Int { cache.table(Catalog.pods).count }
     let pods =
       switch route.controller {
       case .endpoints, .endpointSlice: serviceMembers.count(of: route.key)
       case .disruption: budgetMembers.count(of: route.key)
-      case .job: min(cache.get(Job.self, route.key).map { Int($0.status.active) } ?? 0, all)
+      case .job: min(cache.get(Job.self, route.key).map { Int($0.status.active) } ?? 0, totalPods)
       case .statefulSet:
-        min(cache.get(StatefulSet.self, route.key).map { Int($0.status.replicas) } ?? 0, all)
+        min(cache.get(StatefulSet.self, route.key).map { Int($0.status.replicas) } ?? 0, totalPods)
       default: 0
       }
     return pods < 200 || disabled.contains(route.controller) ? nil : Milliseconds(Int64(pods / 10))
   }
 
   package mutating func receive(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
-    if let leads = elector?.receive(response, ticket, &recorder, &effects) {
-      if leads { start(&effects, kinds: cache.kinds) }
+    if let isLeader = elector?.receive(response, ticket, &recorder, &effects) {
+      if isLeader { start(&effects, kinds: cache.kinds) }
       return
     }
     if reflectors.receive(response, ticket, &effects) {
       guard reflectors.hasSynced else { return }
-      for controller in deferredWork { awaitWork(controller, &effects) }
+      for controller in deferredWork { scheduleWork(controller, &effects) }
       return deferredWork = []
     }
-    guard let errand = errands.removeValue(forKey: ticket.number) else { return }
-    let roundKey = RoundKey(controller: errand.controller.rawValue, key: errand.key)
-    announce(response, of: errand, &effects)
-    guard var round = rounds[roundKey] else { return }
-    round.outstanding -= 1
-    if let failure = response.failure, !isHarmless(failure, errand.request) {
-      round.hasFailed = true
+    guard let pending = pendingRequests.removeValue(forKey: ticket.number) else { return }
+    let reconcileKey = ReconcileKey(controller: pending.controller.rawValue, key: pending.key)
+    recordOutcome(response, of: pending, &effects)
+    guard var progress = activeReconciles[reconcileKey] else { return }
+    progress.outstanding -= 1
+    if let failure = response.failure, !isHarmless(failure, pending.request) {
+      progress.hasFailed = true
     }
-    guard round.outstanding == 0 else { return rounds[roundKey] = round }
-    rounds[roundKey] = nil
-    finish(errand.controller, errand.key, failed: round.hasFailed, &effects)
+    guard progress.outstanding == 0 else { return activeReconciles[reconcileKey] = progress }
+    activeReconciles[reconcileKey] = nil
+    finish(pending.controller, pending.key, failed: progress.hasFailed, &effects)
   }
 
   package mutating func wake(_ wake: TimerReason, _ effects: inout Effects) {
@@ -166,7 +179,7 @@ package struct ControllerManager: Sendable {
     case .work(let controller): work(controller, &effects)
     case .enqueue(let controller, let key):
       let isNew = queues[controller.rawValue].addDue(key, now: effects.now)
-      if isNew { awaitWork(controller, &effects) }
+      if isNew { scheduleWork(controller, &effects) }
     case .monitorNodes:
       for name in unknownNodes.subtracting(goneNodes).sorted()
       where !disabled.contains(.podGarbageCollector) {
@@ -187,10 +200,11 @@ package struct ControllerManager: Sendable {
     _ controller: ControllerName, _ key: ObjectKey, _ effects: inout Effects
   ) {
     if disabled.contains(controller) { return }
-    if queues[controller.rawValue].add(key) { awaitWork(controller, &effects) }
+    if queues[controller.rawValue].add(key) { scheduleWork(controller, &effects) }
   }
 
-  private func awaitWork(_ controller: ControllerName, _ effects: inout Effects) {
+  /// Sets the timer that reconciles the next key in a controller's queue.
+  private func scheduleWork(_ controller: ControllerName, _ effects: inout Effects) {
     effects.wake(component, .work(controller), afterMicroseconds: 100)
   }
 
@@ -205,84 +219,87 @@ package struct ControllerManager: Sendable {
 
   private mutating func work(_ controller: ControllerName, _ effects: inout Effects) {
     guard let key = queues[controller.rawValue].take() else { return }
-    var look = Reconciliation(controller, key, cache, effects.now)
-    reconcile(&look)
-    for note in look.notes { effects.note(note) }
-    for delay in look.later { enqueue(controller, key, after: delay, background: true, &effects) }
-    for draft in look.events {
+    var context = Reconciliation(controller, key, cache, effects.now)
+    reconcile(&context)
+    for note in context.notes { effects.note(note) }
+    for delay in context.later {
+      enqueue(controller, key, after: delay, background: true, &effects)
+    }
+    for draft in context.events {
       recorder.record(draft, from: controller.eventSource, &effects)
     }
-    guard !look.requests.isEmpty else {
+    guard !context.requests.isEmpty else {
       return finish(controller, key, failed: false, &effects)
     }
-    rounds[RoundKey(controller: controller.rawValue, key: key)] =
-      Round(outstanding: look.requests.count)
-    for (place, request) in look.requests.enumerated() {
-      tickets += 1
-      let events = look.promised.filter { $0.request == place }.map(\.event)
-      errands[tickets] = Errand(
+    activeReconciles[ReconcileKey(controller: controller.rawValue, key: key)] =
+      ReconcileProgress(outstanding: context.requests.count)
+    for (index, request) in context.requests.enumerated() {
+      lastTicket += 1
+      let events = context.promised.filter { $0.request == index }.map(\.event)
+      pendingRequests[lastTicket] = PendingRequest(
         controller: controller, key: key, request: request, events: events)
-      effects.send(request, Ticket(tickets))
+      effects.send(request, Ticket(lastTicket))
     }
   }
 
-  mutating func reconcile(_ look: inout Reconciliation) {
-    switch look.controller {
-    case .deployment: deployments.reconcile(&look)
-    case .replicaSet: replicaSets.reconcile(&look)
-    case .replicationController: replicationControllers.reconcileReplicationController(&look)
-    case .garbageCollector: garbage.reconcile(&look)
-    case .namespace: NamespaceController.reconcile(&look)
-    case .serviceAccount: ServiceAccountController.reconcile(&look)
-    case .token: TokenController.reconcile(&look)
-    case .rootCAPublisher: RootCAPublisher.reconcile(&look)
+  mutating func reconcile(_ context: inout Reconciliation) {
+    switch context.controller {
+    case .deployment: deployments.reconcile(&context)
+    case .replicaSet: replicaSets.reconcile(&context)
+    case .replicationController: replicationControllers.reconcileReplicationController(&context)
+    case .garbageCollector: garbage.reconcile(&context)
+    case .namespace: NamespaceController.reconcile(&context)
+    case .serviceAccount: ServiceAccountController.reconcile(&context)
+    case .token: TokenController.reconcile(&context)
+    case .rootCAPublisher: RootCAPublisher.reconcile(&context)
     case .nodeLifecycle:
-      nodes.reconcile(evictions.podsToLookAt(on: look.key.name, cache), &look)
-    case .taintEviction: evictions.reconcile(&look)
+      nodes.reconcile(evictions.podsToLookAt(on: context.key.name, cache), &context)
+    case .taintEviction: evictions.reconcile(&context)
     case .endpoints:
       EndpointsController.reconcile(
-        serviceMembers.pods(of: look.key, cache), &endpointsTriggers, &look)
+        serviceMembers.pods(of: context.key, cache), &endpointsTriggers, &context)
     case .endpointSlice:
       EndpointSliceController.reconcile(
-        serviceMembers.pods(of: look.key, cache), &slices, &sliceTriggers, &look)
-    case .endpointSliceMirroring: EndpointSliceMirroring.reconcile(&slices, &look)
-    case .daemonSet: daemonSets.reconcile(&look)
-    case .statefulSet: StatefulSetController.reconcile(&look)
-    case .job: JobController.reconcile(&look)
-    case .jobOrphan: JobTracking.freeOrphan(&look)
-    case .cronJob: CronJobController.reconcile(&look)
-    case .timeToLive: TTLAfterFinishedController.reconcile(&look)
-    case .volumeBinder: volumes.reconcile(&look)
-    case .volume: VolumeController.reconcile(&look)
-    case .quota: quotas.reconcile(&look)
+        serviceMembers.pods(of: context.key, cache), &slices, &sliceTriggers, &context)
+    case .endpointSliceMirroring: EndpointSliceMirroring.reconcile(&slices, &context)
+    case .daemonSet: daemonSets.reconcile(&context)
+    case .statefulSet: StatefulSetController.reconcile(&context)
+    case .job: JobController.reconcile(&context)
+    case .jobOrphan: JobTracking.freeOrphan(&context)
+    case .cronJob: CronJobController.reconcile(&context)
+    case .timeToLive: TTLAfterFinishedController.reconcile(&context)
+    case .volumeBinder: volumes.reconcile(&context)
+    case .volume: VolumeController.reconcile(&context)
+    case .quota: quotas.reconcile(&context)
     case .disruption:
-      DisruptionController.reconcile(budgetMembers.pods(of: look.key, cache), &look)
-    case .autoscaler: autoscalers.reconcile(metrics, &look)
-    case .balancer, .cloudNode, .cloudRoute, .cloudIngress: cloud?.reconcile(&look)
-    case .certificateSigning: CertificateSigningController.reconcile(&look)
-    case .roleAggregation: RoleAggregationController.reconcile(&look)
-    case .podGarbageCollector where look.key == PodGarbageCollector.terminatedKey:
-      PodGarbageCollector.collectTerminated(over: terminatedPodLimit, &look)
+      DisruptionController.reconcile(budgetMembers.pods(of: context.key, cache), &context)
+    case .autoscaler: autoscalers.reconcile(metrics, &context)
+    case .balancer, .cloudNode, .cloudRoute, .cloudIngress: cloud?.reconcile(&context)
+    case .certificateSigning: CertificateSigningController.reconcile(&context)
+    case .roleAggregation: RoleAggregationController.reconcile(&context)
+    case .podGarbageCollector where context.key == PodGarbageCollector.terminatedKey:
+      PodGarbageCollector.collectTerminated(over: terminatedPodLimit, &context)
     case .podGarbageCollector:
       let isFirst =
-        cache.get(Node.self, look.key) == nil && goneNodes.insert(look.key.name).inserted
+        cache.get(Node.self, context.key) == nil && goneNodes.insert(context.key.name).inserted
       PodGarbageCollector.reconcile(
-        evictions.podsToLookAt(on: look.key.name, cache), isFirst: isFirst, &look)
-      if !isFirst, switches.collectsOrphanedPods { goneNodes.remove(look.key.name) }
+        evictions.podsToLookAt(on: context.key.name, cache), isFirst: isFirst, &context)
+      if !isFirst, switches.collectsOrphanedPods { goneNodes.remove(context.key.name) }
     }
   }
 
+  /// Ends a key's reconcile, and schedules a retry if a request failed.
   private mutating func finish(
     _ controller: ControllerName, _ key: ObjectKey, failed: Bool, _ effects: inout Effects
   ) {
-    let place = controller.rawValue
+    let queueIndex = controller.rawValue
     if failed {
-      let delay = queues[place].delayAfterFailure(key)
+      let delay = queues[queueIndex].delayAfterFailure(key)
       enqueue(controller, key, after: delay, background: delay > .seconds(2), &effects)
     } else {
-      queues[place].forget(key)
+      queues[queueIndex].forget(key)
     }
-    if queues[place].done(key) { awaitWork(controller, &effects) }
+    if queues[queueIndex].done(key) { scheduleWork(controller, &effects) }
   }
 
   /// True when a failure needs no retry, because the object to delete is gone.
@@ -290,29 +307,30 @@ package struct ControllerManager: Sendable {
     request.verb == .delete && failure.code == 404
   }
 
-  /// The events that the outcome of a request is worth.
-  private mutating func announce(
-    _ response: Response, of errand: Errand, _ effects: inout Effects
+  /// Passes a response to the controller that sent the request, and records the resulting events.
+  private mutating func recordOutcome(
+    _ response: Response, of pending: PendingRequest, _ effects: inout Effects
   ) {
     let drafts: [EventDraft]
-    switch errand.controller {
+    switch pending.controller {
     case .replicaSet:
       drafts = replicaSets.answered(
-        errand.request, response, errand.key, owner: cache.get(ReplicaSet.self, errand.key))
+        pending.request, response, pending.key, owner: cache.get(ReplicaSet.self, pending.key))
     case .replicationController:
       drafts = replicationControllers.answered(
-        errand.request, response, errand.key,
-        owner: cache.get(ReplicationController.self, errand.key))
+        pending.request, response, pending.key,
+        owner: cache.get(ReplicationController.self, pending.key))
     case .daemonSet:
-      drafts = daemonSets.answered(errand.request, response, errand.key, cache)
+      drafts = daemonSets.answered(pending.request, response, pending.key, cache)
     case .statefulSet:
-      drafts = StatefulSetController.answered(errand.request, response, errand.key, cache)
-    case .job: drafts = JobController.answered(errand.request, response, errand.key, cache)
-    case .cronJob: drafts = CronJobController.answered(errand.request, response, errand.key, cache)
-    default: drafts = response.failure == nil ? errand.events : []
+      drafts = StatefulSetController.answered(pending.request, response, pending.key, cache)
+    case .job: drafts = JobController.answered(pending.request, response, pending.key, cache)
+    case .cronJob:
+      drafts = CronJobController.answered(pending.request, response, pending.key, cache)
+    default: drafts = response.failure == nil ? pending.events : []
     }
     for draft in drafts {
-      recorder.record(draft, from: errand.controller.eventSource, &effects)
+      recorder.record(draft, from: pending.controller.eventSource, &effects)
     }
   }
 }

@@ -3,52 +3,58 @@ import Resources
 import Simulation
 import Tree
 
-/// Writes the addresses behind each Service into slices of at most a hundred (`pkg/controller/endpointslice`).
+/// Maintains the EndpointSlices of each Service that has a selector
+/// (`pkg/controller/endpointslice`).
 enum EndpointSliceController {
   static let name = "endpointslice-controller.k8s.io"
-  static let most = 100
+  static let maxEndpointsPerSlice = 100
 
   static func reconcile(
     _ pods: [Object<Pod>], _ tracker: inout EndpointSliceTracker, _ triggers: inout TriggerTimes,
-    _ look: inout Reconciliation
+    _ context: inout Reconciliation
   ) {
-    guard let service = look.cache.get(Service.self, look.key) else {
-      return triggers.forget(look.key)
+    guard let service = context.cache.get(Service.self, context.key) else {
+      return triggers.forget(context.key)
     }
     guard !service.spec.selector.isEmpty, service.spec.type != "ExternalName",
       !service.metadata.isBeingDeleted
     else { return }
-    let known: [Object<EndpointSlice>] = tracker.slices(of: look.key, managedBy: name, look.cache)
+    let existing: [Object<EndpointSlice>] = tracker.slices(
+      of: context.key, managedBy: name, context.cache)
+    // A slice has one list of ports, but a named target port can differ between pods.
     var groups: [(ports: [SlicePort], endpoints: [Endpoint])] = []
     for pod in pods {
       guard !pod.status.podIP.isEmpty, !pod.body.isTerminal else { continue }
       let ports = ports(of: service, pod)
       if ports.isEmpty, !service.spec.ports.isEmpty { continue }
-      let place = groups.firstIndex { $0.ports == ports } ?? groups.count
-      if place == groups.count { groups.append((ports, [])) }
-      // A node's new zone waits for the next reconcile: `updateNode` serves only topology-aware routing.
-      let node = look.cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
-      groups[place].endpoints.append(endpoint(pod, service, zone: node?.metadata.labels[zoneLabel]))
+      let index = groups.firstIndex { $0.ports == ports } ?? groups.count
+      if index == groups.count { groups.append((ports, [])) }
+      // A change to a node's zone is picked up only by the next reconcile, because upstream's
+      // `updateNode` requeues Services only for topology-aware routing.
+      let node = context.cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
+      groups[index].endpoints.append(endpoint(pod, service, zone: node?.metadata.labels[zoneLabel]))
     }
     // PreferSameZone is the newer name of PreferClose.
     if ["PreferClose", "PreferSameZone"].contains(service.spec.rest["trafficDistribution"]?.string)
     {
-      for place in groups.indices { addHints(to: &groups[place].endpoints) }
+      for index in groups.indices { addHints(to: &groups[index].endpoints) }
     }
     // A Service without pods keeps one empty slice.
     if groups.isEmpty { groups = [([], [])] }
     let slices: [EndpointSlice] = groups.flatMap { group in
-      stride(from: 0, to: max(1, group.endpoints.count), by: most).map { start in
+      stride(from: 0, to: max(1, group.endpoints.count), by: maxEndpointsPerSlice).map { start in
         var slice = EndpointSlice()
         slice.addressType = "IPv4"
         slice.ports = group.ports
-        slice.endpoints = Array(group.endpoints[start...].prefix(most))
+        slice.endpoints = Array(group.endpoints[start...].prefix(maxEndpointsPerSlice))
         return slice
       }
     }
     let trigger: Time? = triggers.change(service, pods)
-    write(slices, metadata(of: service), over: known, &look) { TriggerTimes.annotate(&$0, trigger) }
-    tracker.expectWrites(of: look)
+    write(slices, metadata(of: service), over: existing, &context) {
+      TriggerTimes.annotate(&$0, trigger)
+    }
+    tracker.expectWrites(of: context)
   }
 
   private static func ports(of service: Object<Service>, _ pod: Object<Pod>) -> [SlicePort] {
@@ -65,12 +71,13 @@ enum EndpointSliceController {
 
   private static let zoneLabel = "topology.kubernetes.io/zone"
 
-  /// `trafficDistribution: PreferClose`: each endpoint is meant for its own zone, where all have one.
+  /// Adds a hint for its own zone to each endpoint, for `trafficDistribution: PreferClose`. Does
+  /// nothing unless every endpoint has a zone.
   private static func addHints(to endpoints: inout [Endpoint]) {
     guard endpoints.allSatisfy({ $0.zone != nil }) else { return }
-    for place in endpoints.indices {
-      endpoints[place].rest["hints"] = [
-        "forZones": [["name": .string(endpoints[place].zone ?? "")]]
+    for index in endpoints.indices {
+      endpoints[index].rest["hints"] = [
+        "forZones": [["name": .string(endpoints[index].zone ?? "")]]
       ]
     }
   }
@@ -81,12 +88,12 @@ enum EndpointSliceController {
     var endpoint = Endpoint()
     endpoint.zone = zone
     endpoint.addresses = [pod.status.podIP]
-    let isEnding = pod.metadata.isBeingDeleted
+    let isTerminating = pod.metadata.isBeingDeleted
     let isServing = pod.status.isReady
     endpoint.conditions.ready =
-      service.spec.publishNotReadyAddresses || (isServing && !isEnding)
+      service.spec.publishNotReadyAddresses || (isServing && !isTerminating)
     endpoint.conditions.serving = isServing
-    endpoint.conditions.terminating = isEnding
+    endpoint.conditions.terminating = isTerminating
     endpoint.nodeName = pod.spec.nodeName
     var target = ObjectReference()
     target.kind = "Pod"
@@ -102,42 +109,47 @@ enum EndpointSliceController {
     return endpoint
   }
 
-  /// Updates, creates and deletes slices until `known` matches `slices`. A slice of another owner is replaced.
-  /// `annotate` applies to each one that is written.
+  /// Creates, updates and deletes slices until `existing` matches `slices`. A slice with another
+  /// owner is replaced.
+  ///
+  /// - Parameters:
+  ///   - template: the metadata of a new slice.
+  ///   - annotate: edits the metadata of each slice before it is written.
   static func write(
-    _ slices: [EndpointSlice], _ template: Metadata, over known: [Object<EndpointSlice>],
-    _ look: inout Reconciliation, annotate: (inout Metadata) -> Void
+    _ slices: [EndpointSlice], _ template: Metadata, over existing: [Object<EndpointSlice>],
+    _ context: inout Reconciliation, annotate: (inout Metadata) -> Void
   ) {
-    var left = known
+    var unmatched = existing
     for slice in slices {
-      let old: Object<EndpointSlice>? = left.firstIndex {
+      let old: Object<EndpointSlice>? = unmatched.firstIndex {
         $0.metadata.controllerUID == template.controllerUID && $0.addressType == slice.addressType
           && ($0.ports == slice.ports || $0.endpoints.isEmpty)
-      }.map { left.remove(at: $0) }
+      }.map { unmatched.remove(at: $0) }
       var metadata: Metadata = old?.metadata ?? template
       metadata.labels = template.labels
       annotate(&metadata)
       guard let old else {
-        look.create(Object(metadata, slice))
-        if let former = left.first(where: { differInPorts($0.body, slice) }) {
-          look.explain(Rationale(.counterpart(former.body)))
+        context.create(Object(metadata, slice))
+        if let former = unmatched.first(where: { differInPorts($0.body, slice) }) {
+          context.explain(Rationale(.counterpart(former.body)))
         }
         continue
       }
       if old.body != slice || old.metadata.labels != template.labels
         || template.annotations.contains(where: { old.metadata.annotations[$0.key] != $0.value })
       {
-        look.update(Object(metadata, slice))
+        context.update(Object(metadata, slice))
       }
     }
-    for slice in left {
-      look.delete(slice, kind: Catalog.endpointSlices)
+    for slice in unmatched {
+      context.delete(slice, kind: Catalog.endpointSlices)
       if let successor = slices.first(where: { differInPorts($0, slice.body) }) {
-        look.explain(Rationale(.counterpart(successor)))
+        context.explain(Rationale(.counterpart(successor)))
       }
     }
   }
 
+  /// True if two slices have the same addresses but different ports.
   private static func differInPorts(_ left: EndpointSlice, _ right: EndpointSlice) -> Bool {
     left.ports != right.ports && left.endpoints.map(\.addresses) == right.endpoints.map(\.addresses)
   }

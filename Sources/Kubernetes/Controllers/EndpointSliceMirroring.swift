@@ -1,8 +1,9 @@
 import Resources
 import Tree
 
-/// Copies the Endpoints of a Service without a selector into EndpointSlices (`pkg/controller/endpointslicemirroring`).
-/// The garbage collector removes the slices of deleted Endpoints.
+/// Copies the Endpoints of a Service without a selector into EndpointSlices
+/// (`pkg/controller/endpointslicemirroring`). The garbage collector removes the slices of deleted
+/// Endpoints.
 enum EndpointSliceMirroring {
   private static let name: String = "endpointslicemirroring-controller.k8s.io"
 
@@ -23,8 +24,8 @@ enum EndpointSliceMirroring {
         != true
   }
 
-  static func reconcile(_ tracker: inout EndpointSliceTracker, _ look: inout Reconciliation) {
-    guard let endpoints = look.cache.get(Endpoints.self, look.key) else { return }
+  static func reconcile(_ tracker: inout EndpointSliceTracker, _ context: inout Reconciliation) {
+    guard let endpoints = context.cache.get(Endpoints.self, context.key) else { return }
     var metadata = Metadata(
       name: "", namespace: endpoints.namespace, labels: endpoints.metadata.labels)
     metadata.generateName = endpoints.name + "-"
@@ -35,9 +36,9 @@ enum EndpointSliceMirroring {
     metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"] = nil
     metadata.annotations["endpoints.kubernetes.io/last-change-trigger-time"] = nil
     EndpointSliceController.write(
-      isMirrored(endpoints, look.cache) ? endpoints.body.slices : [], metadata,
-      over: tracker.slices(of: look.key, managedBy: name, look.cache), &look
+      isMirrored(endpoints, context.cache) ? endpoints.body.slices : [], metadata,
+      over: tracker.slices(of: context.key, managedBy: name, context.cache), &context
     ) { $0.annotations = metadata.annotations }
-    tracker.expectWrites(of: look)
+    tracker.expectWrites(of: context)
   }
 }

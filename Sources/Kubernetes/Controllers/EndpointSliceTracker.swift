@@ -2,11 +2,11 @@ import ClusterAPI
 import Resources
 import Simulation
 
-/// Finds the slices of a Service, and tells the controllers' own writes from those of others (`EndpointSliceTracker`
-/// in `k8s.io/endpointslice/util`).
+/// Indexes EndpointSlices by Service, and recognizes the controllers' own writes so that they
+/// trigger no further reconcile (`EndpointSliceTracker` in `k8s.io/endpointslice/util`).
 struct EndpointSliceTracker: Sendable {
   private var slicesByService = KeyIndex()
-  /// By Service: the slices that were written and that the watch has not shown yet.
+  /// The slices that were written but have not appeared in the watch yet, by Service.
   private var expected = PagedDictionary<ObjectKey, [Object<EndpointSlice>]>()
 
   /// The slices of a Service that a controller manages, without those that are being deleted.
@@ -19,12 +19,12 @@ struct EndpointSliceTracker: Sendable {
   }
 
   /// Records the writes of a reconcile.
-  mutating func expectWrites(of look: Reconciliation) {
-    let written: [Object<EndpointSlice>] = look.requests.compactMap { request in
+  mutating func expectWrites(of context: Reconciliation) {
+    let written: [Object<EndpointSlice>] = context.requests.compactMap { request in
       guard case .record(let record) = request.body else { return nil }
       return record as? Object<EndpointSlice>
     }
-    if !written.isEmpty { expected[look.key] = written }
+    if !written.isEmpty { expected[context.key] = written }
   }
 
   /// Returns the Services whose slices need a reconcile after a change.
@@ -36,6 +36,7 @@ struct EndpointSliceTracker: Sendable {
     return [old?.serviceKey, new?.serviceKey].compactMap(\.self)
   }
 
+  /// Removes the expected write that matches a slice. Returns false if there is none.
   private mutating func takeExpected(_ slice: Object<EndpointSlice>) -> Bool {
     guard let service = slice.serviceKey, var writes = expected[service] else { return false }
     let index: Int? = writes.firstIndex {

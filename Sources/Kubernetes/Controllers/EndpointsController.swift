@@ -2,38 +2,39 @@ import Resources
 import Simulation
 import Tree
 
-/// Writes down the addresses of the pods that a Service selects.
+/// Maintains each Service's Endpoints object, which lists the addresses of the selected pods
+/// (`pkg/controller/endpoint`).
 enum EndpointsController {
   static func reconcile(
-    _ pods: [Object<Pod>], _ triggers: inout TriggerTimes, _ look: inout Reconciliation
+    _ pods: [Object<Pod>], _ triggers: inout TriggerTimes, _ context: inout Reconciliation
   ) {
-    guard let service = look.cache.get(Service.self, look.key) else {
-      triggers.forget(look.key)
-      if let old = look.cache.get(Endpoints.self, look.key) {
-        look.delete(old, kind: Catalog.index(of: Endpoints.self))
+    guard let service = context.cache.get(Service.self, context.key) else {
+      triggers.forget(context.key)
+      if let old = context.cache.get(Endpoints.self, context.key) {
+        context.delete(old, kind: Catalog.index(of: Endpoints.self))
       }
       return
     }
-    // Without a selector, whoever made the Service looks after its endpoints.
+    // The user manages the Endpoints of a Service without a selector.
     guard !service.spec.selector.isEmpty, service.spec.type != "ExternalName" else { return }
     let trigger = triggers.change(service, pods)
     let subsets = subsets(of: service, pods)
     var labels = service.metadata.labels
     if service.spec.clusterIP == "None" { labels["service.kubernetes.io/headless"] = "" }
-    if let old = look.cache.get(Endpoints.self, look.key) {
+    if let old = context.cache.get(Endpoints.self, context.key) {
       guard old.subsets != subsets || old.metadata.labels != labels else { return }
       var metadata = old.metadata
       metadata.labels = labels
       TriggerTimes.annotate(&metadata, trigger)
       var body = old.body
       body.subsets = subsets
-      look.update(Object(metadata, body))
+      context.update(Object(metadata, body))
     } else {
       var metadata = Metadata(name: service.name, namespace: service.namespace, labels: labels)
       TriggerTimes.annotate(&metadata, trigger)
       var body = Endpoints()
       body.subsets = subsets
-      look.create(Object(metadata, body))
+      context.create(Object(metadata, body))
     }
   }
 
@@ -63,16 +64,16 @@ enum EndpointsController {
       target.name = pod.name
       target.uid = pod.uid
       address.targetRef = target
-      let place = found.firstIndex { $0.ports == ports } ?? found.count
-      if place == found.count {
+      let index = found.firstIndex { $0.ports == ports } ?? found.count
+      if index == found.count {
         var subset = EndpointSubset()
         subset.ports = ports
         found.append(subset)
       }
       if pod.status.isReady || service.spec.publishNotReadyAddresses {
-        found[place].addresses.append(address)
+        found[index].addresses.append(address)
       } else {
-        found[place].notReadyAddresses.append(address)
+        found[index].notReadyAddresses.append(address)
       }
     }
     return found
@@ -80,7 +81,7 @@ enum EndpointsController {
 }
 
 extension PodSpec {
-  /// The number behind a Service's target port; nil when no container has a port of that name.
+  /// Resolves a Service's target port to a number; nil if no container has a port with that name.
   package func port(_ port: ServicePort) -> Int32? {
     switch port.targetPort {
     case .int(let number)?: return Int32(clamping: number)

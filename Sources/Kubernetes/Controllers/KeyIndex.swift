@@ -1,13 +1,14 @@
 import Resources
 import Simulation
 
-/// The objects that refer to each key, such as the claims that name a volume, in order of arrival.
+/// A reverse index from an object's key to the objects that refer to it, in insertion order. For
+/// example, it maps a volume to the claims that name it.
 struct KeyIndex: Sendable {
   private var referrers = PagedDictionary<ObjectKey, [ObjectKey]>()
 
   subscript(target: ObjectKey) -> [ObjectKey] { referrers[target] ?? [] }
 
-  /// Records a change of an object's reference. Nil stands for no reference, or no object.
+  /// Records that an object's reference has changed. Nil means no reference or no object.
   mutating func move(_ referrer: ObjectKey, from old: ObjectKey?, to new: ObjectKey?) {
     guard old != new else { return }
     if let old {

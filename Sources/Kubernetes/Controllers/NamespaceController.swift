@@ -4,17 +4,17 @@ import Resources
 import Simulation
 import Tree
 
-/// Empties a namespace that is being deleted, and then lets it go.
-///
-/// Creating a namespace needs no controller; ending one does (`pkg/controller/namespace`).
+/// Deletes the contents of a terminating namespace, and then finalizes the namespace
+/// (`pkg/controller/namespace`).
 enum NamespaceController {
   /// The delay before it starts to delete a namespace's content (`namespaceDeletionGracePeriod`).
   static let gracePeriod: Milliseconds = .seconds(5)
 
-  /// The remaining content of a namespace: how many objects of each kind, and how many each finalizer holds up.
-  private struct Remains {
+  /// The objects that remain in a namespace, counted by kind and by finalizer.
+  private struct RemainingContent {
     var kinds: [(name: String, count: Int)] = []
     var finalizers: [(name: String, count: Int)] = []
+    /// Up to two objects of each kind, which `why` reports as blockers.
     var samples: [any Record] = []
 
     mutating func add(_ records: [any Record], _ resource: Resource) {
@@ -22,8 +22,8 @@ enum NamespaceController {
       samples += records.prefix(2)
       kinds.append((resource.plural + "." + resource.group, records.count))
       for name in records.flatMap(\.metadata.finalizers) {
-        if let place = finalizers.firstIndex(where: { $0.name == name }) {
-          finalizers[place].count += 1
+        if let index = finalizers.firstIndex(where: { $0.name == name }) {
+          finalizers[index].count += 1
         } else {
           finalizers.append((name, 1))
         }
@@ -31,40 +31,40 @@ enum NamespaceController {
     }
   }
 
-  static func reconcile(_ look: inout Reconciliation) {
-    guard let namespace = look.cache.get(Namespace.self, look.key),
+  static func reconcile(_ context: inout Reconciliation) {
+    guard let namespace = context.cache.get(Namespace.self, context.key),
       namespace.metadata.isBeingDeleted, !namespace.spec.finalizers.isEmpty
     else { return }
-    var remains = Remains()
-    for kind in 0..<look.cache.kinds
+    var remains = RemainingContent()
+    for kind in 0..<context.cache.kinds
     where kind >= Catalog.builtIn.count || Catalog.builtIn[kind].resource.isNamespaced {
-      let records = look.cache.table(kind).sorted(namespace: namespace.name)
-      guard let first = records.first, isServed(first, look.cache) else { continue }
+      let records = context.cache.table(kind).sorted(namespace: namespace.name)
+      guard let first = records.first, isServed(first, context.cache) else { continue }
       remains.add(records, first.resource)
       for record in records where !record.metadata.isBeingDeleted {
-        look.delete(record, kind: kind, propagation: .background)
-        look.because(Text("Deleting a namespace deletes everything in it.", "删除命名空间会删除其中的所有对象。"))
+        context.delete(record, kind: kind, propagation: .background)
+        context.because(Text("Deleting a namespace deletes everything in it.", "删除命名空间会删除其中的所有对象。"))
       }
     }
-    let failing = unavailableServices(look.cache)
+    let failingAPIs = unavailableServices(context.cache)
       .map { ($0.spec["group"]?.string ?? "") + "/" + ($0.spec["version"]?.string ?? "") }
       .sortedByBytes()
-    if remains.kinds.isEmpty, failing.isEmpty {
+    if remains.kinds.isEmpty, failingAPIs.isEmpty {
       var body = namespace.body
       body.spec.finalizers = []
-      look.update(Object(namespace.metadata, body), subresource: "finalize")
+      context.update(Object(namespace.metadata, body), subresource: "finalize")
     } else {
-      look.holds?.add(
+      context.holds?.add(
         Reason(
           .init(namespace), .symptom,
           Text(
             "\(namespace.title) stays Terminating until every API confirms that it has no objects left",
             "\(namespace.title) 会一直处于 Terminating，直到所有 API 都确认其中已没有对象"),
           evidence: [.yaml(namespace, shows: "phase: Terminating")]),
-        blockedBy: unavailableServices(look.cache) + remains.samples)
-      tell(remains, failing, of: namespace, &look)
-      // Pods take their time; their deletion is not a change of the namespace, so look again.
-      look.again(after: .seconds(remains.kinds.isEmpty ? 5 : 1))
+        blockedBy: unavailableServices(context.cache) + remains.samples)
+      writeConditions(remains, failingAPIs, of: namespace, &context)
+      // Poll, because the removal of the contents does not requeue the namespace.
+      context.again(after: .seconds(remains.kinds.isEmpty ? 5 : 1))
     }
   }
 
@@ -75,15 +75,16 @@ enum NamespaceController {
       != nil
   }
 
-  /// The APIs whose discovery fails. They may have objects in the namespace, so it cannot be finalized.
+  /// The APIs whose discovery fails. They may have objects in the namespace, so it cannot be
+  /// finalized.
   private static func unavailableServices(_ cache: ClusterCache) -> [Object<APIService>] {
     cache.all(APIService.self).filter { $0.status["conditions"]?[0]?["status"]?.string == "False" }
   }
 
-  /// Writes down what holds the namespace up (`status_condition_utils.go`).
-  private static func tell(
-    _ remains: Remains, _ failing: [String], of namespace: Object<Namespace>,
-    _ look: inout Reconciliation
+  /// Sets the status conditions that report what blocks the deletion (`status_condition_utils.go`).
+  private static func writeConditions(
+    _ remains: RemainingContent, _ failingAPIs: [String], of namespace: Object<Namespace>,
+    _ context: inout Reconciliation
   ) {
     let kinds = remains.kinds.map { "\($0.name) has \($0.count) resource instances" }
       .sortedByBytes().joined(separator: ", ")
@@ -103,11 +104,11 @@ enum NamespaceController {
         "NamespaceContentRemaining", "SomeResourcesRemain",
         "Some resources are remaining: " + kinds, isTrue: true),
     ]
-    if !failing.isEmpty {
-      let errors = failing.map { "\($0): stale GroupVersion discovery: \($0)" }
+    if !failingAPIs.isEmpty {
+      let errors = failingAPIs.map { "\($0): stale GroupVersion discovery: \($0)" }
       conditions[0] = condition(
         "NamespaceDeletionDiscoveryFailure", "DiscoveryFailed",
-        "Discovery failed for some groups, \(failing.count) failing: unable to retrieve the complete list of server APIs: "
+        "Discovery failed for some groups, \(failingAPIs.count) failing: unable to retrieve the complete list of server APIs: "
           + errors.joined(separator: ", "), isTrue: true)
     }
     if remains.kinds.isEmpty {
@@ -123,14 +124,14 @@ enum NamespaceController {
           "NamespaceFinalizersRemaining", "SomeFinalizersRemain",
           "Some content in the namespace has finalizers remaining: " + finalizers, isTrue: true))
     var body = namespace.body
-    for place in conditions.indices {
-      let old = body.status.conditions.first { $0.type == conditions[place].type }
-      conditions[place].lastTransitionTime =
-        old?.status == conditions[place].status ? old?.lastTransitionTime : Time(look.now)
+    for index in conditions.indices {
+      let old = body.status.conditions.first { $0.type == conditions[index].type }
+      conditions[index].lastTransitionTime =
+        old?.status == conditions[index].status ? old?.lastTransitionTime : Time(context.now)
     }
     guard conditions != body.status.conditions else { return }
     body.status.conditions = conditions
-    look.update(Object(namespace.metadata, body), subresource: "status")
+    context.update(Object(namespace.metadata, body), subresource: "status")
   }
 
   private static func condition(

@@ -9,7 +9,8 @@ enum NodeFit {
     RequiredNodeAffinity(spec).match(node)
   }
 
-  /// The node that a pod is on, or is meant for by the affinity that its DaemonSet gave it.
+  /// The name of the node that a pod is bound to, or that its DaemonSet's node affinity pins it to.
+  /// Empty if there is neither.
   static func target(of pod: Object<Pod>) -> String {
     if !pod.spec.nodeName.isEmpty { return pod.spec.nodeName }
     let terms = pod.spec.affinity?.nodeAffinity?.required?.nodeSelectorTerms ?? []
@@ -23,7 +24,8 @@ enum NodeFit {
 }
 
 extension Object where K == Pod {
-  /// Seconds until the pod has been ready for long enough; nil while it is not ready, 0 once it is available.
+  /// The seconds until the pod has been ready for `minReadySeconds`: 0 once it is available, and
+  /// nil while it is not ready.
   func secondsToAvailable(_ minReadySeconds: Int32, now: Int64) -> Int64? {
     guard let ready = body.status.condition("Ready"), ready.status == "True" else { return nil }
     guard minReadySeconds > 0 else { return 0 }

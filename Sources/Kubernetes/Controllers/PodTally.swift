@@ -1,27 +1,29 @@
 import Resources
 
-/// How many pods of an owner are in which state: kept up to date pod by pod, so that an owner of 150,000 pods costs no more to look at than one of three.
+/// Counts of an owner's pods by state. They are updated for each pod event, so reconciling an owner
+/// of 150,000 pods costs no more than reconciling an owner of three.
 package struct PodTally: Hashable, Sendable {
   package var active: Int32 = 0
   package var ready: Int32 = 0
   package var fullyLabeled: Int32 = 0
-  /// Pods that are owned and no longer match the selector: they are to be released.
+  /// Owned pods that no longer match the selector and must be released.
   package var misfits: Int32 = 0
 
   package init() {}
 
+  /// Adds a pod to the counts if `sign` is 1, or removes it if `sign` is -1.
   mutating func add(_ pod: Object<Pod>, _ owner: TalliedOwner, sign: Int32) {
     let labels = pod.metadata.labels
-    // Most pods have their template's very labels.
-    let areTemplates = labels == owner.templateLabels
-    guard areTemplates ? owner.matchesTemplate : owner.matches(labels) else {
+    // Fast path: most pods have exactly the template's labels.
+    let hasTemplateLabels = labels == owner.templateLabels
+    guard hasTemplateLabels ? owner.matchesTemplate : owner.matches(labels) else {
       if pod.isActive { misfits += sign }
       return
     }
     guard pod.isActive else { return }
     active += sign
     if pod.isReady { ready += sign }
-    if areTemplates || owner.templateLabels.allSatisfy({ labels[$0.key] == $0.value }) {
+    if hasTemplateLabels || owner.templateLabels.allSatisfy({ labels[$0.key] == $0.value }) {
       fullyLabeled += sign
     }
   }
@@ -30,7 +32,7 @@ package struct PodTally: Hashable, Sendable {
 /// The fields of an owner that a tally depends on; when they change, the tally is rebuilt.
 struct TalliedOwner: Hashable, Sendable {
   let uid: String
-  /// Ready to match with; nothing where the owner's selector is not valid.
+  /// The parsed selector. It matches nothing if the owner's selector is invalid.
   let selector: Selector
   let templateLabels: StringMap
   /// True when the selector matches the template's labels, as it should.

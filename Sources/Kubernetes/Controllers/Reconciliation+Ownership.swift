@@ -2,7 +2,8 @@ import ClusterAPI
 import Resources
 import Tree
 
-/// A controller owns the objects that match its selector (`pkg/controller/controller_ref_manager.go`).
+/// Adopts and releases objects, so that a controller owns those that match its selector
+/// (`pkg/controller/controller_ref_manager.go`).
 extension Reconciliation {
   mutating func adopt(_ record: any Record, kind: Int, by owner: any Record) {
     patchOwners(of: record, kind: kind, with: owner.controllerReference.tree)

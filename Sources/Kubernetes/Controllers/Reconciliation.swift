@@ -5,6 +5,9 @@ import Simulation
 import Tree
 
 /// One reconcile of one key: the state that the controller sees, and the actions that it requests.
+///
+/// The methods only collect requests, events and requeues, which `ControllerManager` carries out
+/// afterward. `cache` therefore never reflects this reconcile's own writes.
 package struct Reconciliation: Sendable {
   package let controller: ControllerName
   package let key: ObjectKey
@@ -12,11 +15,12 @@ package struct Reconciliation: Sendable {
   package let now: Instant
   package private(set) var requests: [Request] = []
   package private(set) var events: [EventDraft] = []
-  /// Events that wait for the answer to a request, by the request's place.
+  /// Events to record only if a request succeeds, each with that request's index in `requests`.
   package private(set) var promised: [(request: Int, event: EventDraft)] = []
+  /// The delays after which to reconcile the key again.
   package private(set) var later: [Milliseconds] = []
   package private(set) var notes: [Note] = []
-  /// Nil except in a dry run.
+  /// Collects the reasons for `why`. Nil except in a dry run.
   var holds: Holds?
 
   init(_ controller: ControllerName, _ key: ObjectKey, _ cache: ClusterCache, _ now: Instant) {
@@ -61,9 +65,9 @@ package struct Reconciliation: Sendable {
   mutating func setFinalizer(_ name: String, _ isSet: Bool, on record: any Record, kind: Int) {
     let finalizers = record.metadata.finalizers
     guard finalizers.contains(name) != isSet else { return }
-    let wanted = isSet ? finalizers + [name] : finalizers.filter { $0 != name }
+    let updated = isSet ? finalizers + [name] : finalizers.filter { $0 != name }
     patch(
-      record, kind: kind, ["metadata": ["finalizers": .array(wanted.map { .string($0) })]],
+      record, kind: kind, ["metadata": ["finalizers": .array(updated.map { .string($0) })]],
       type: .merge)
   }
 
@@ -88,7 +92,7 @@ package struct Reconciliation: Sendable {
     send(request)
   }
 
-  /// Leaves an event about an object.
+  /// Records a Kubernetes Event about an object.
   package mutating func event(
     _ object: any Record, _ reason: String, _ message: String, isWarning: Bool = false
   ) {
@@ -97,7 +101,7 @@ package struct Reconciliation: Sendable {
         object: object, reason: reason, message: message, isWarning: isWarning))
   }
 
-  /// Leaves an event once the newest request has been carried out; none where it is refused.
+  /// Records a Kubernetes Event if the most recently added request succeeds.
   package mutating func promise(_ object: any Record, _ reason: String, _ message: String) {
     let draft = EventDraft(
       object: object, reason: reason, message: message, isWarning: false)
@@ -107,21 +111,25 @@ package struct Reconciliation: Sendable {
   /// Requeues the key after a delay.
   package mutating func again(after delay: Milliseconds) { later.append(delay) }
 
-  /// Gives the newest request its rationale.
+  /// Attaches a rationale, which `why` can show later, to the most recently added request.
   mutating func explain(_ rationale: Rationale) {
     requests[requests.count - 1].rationale = rationale
   }
 
+  /// Attaches a one-sentence rationale to the most recently added request. The text is built only
+  /// on demand.
   mutating func because(_ reason: @autoclosure @escaping @Sendable () -> Text?) {
     explain(Rationale(reason: reason))
   }
 
+  /// Adds a journal note that describes an action. The reason belongs in the request's rationale.
   mutating func noteAction(_ english: String, _ chinese: String) {
     notes.append(.action(key, Text(english, chinese)))
   }
 
   mutating func note(_ note: Note) { notes.append(note) }
 
+  /// Adds a journal note that gives a reason, which `why` can quote.
   package mutating func note(_ english: String, _ chinese: String) {
     notes.append(Note(key, Text(english, chinese)))
   }

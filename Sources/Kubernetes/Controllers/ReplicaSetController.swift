@@ -15,7 +15,7 @@ package struct ReplicaSetController: Sendable {
     replicas.observe(old, new)
   }
 
-  /// The events that tell of a pod that was or could not be made or removed.
+  /// Handles the response to a pod creation or deletion, and returns the events to record.
   mutating func answered(
     _ request: Request, _ response: Response, _ key: ObjectKey, owner: (any Record)?
   ) -> [EventDraft] {
@@ -29,9 +29,9 @@ package struct ReplicaSetController: Sendable {
     return ReplicaEvents.drafts(request, response, owner)
   }
 
-  mutating func reconcile(_ look: inout Reconciliation) {
-    guard let set = look.cache.get(ReplicaSet.self, look.key) else {
-      return replicas.forget(look.key)
+  mutating func reconcile(_ context: inout Reconciliation) {
+    guard let set = context.cache.get(ReplicaSet.self, context.key) else {
+      return replicas.forget(context.key)
     }
     let owner = ReplicaManager.Owner(
       record: set, kind: Catalog.replicaSets, replicas: set.spec.replicas ?? 1,
@@ -40,13 +40,13 @@ package struct ReplicaSetController: Sendable {
         uid: set.uid, selector: set.spec.selector?.requirements ?? .nothing,
         templateLabels: set.spec.template.metadata.labels),
       minReadySeconds: set.spec.minReadySeconds, status: set.status)
-    let status = replicas.reconcile(owner, &look)
-    look.updateStatus(of: set, \.status, to: status)
+    let status = replicas.reconcile(owner, &context)
+    context.updateStatus(of: set, \.status, to: status)
   }
 
-  mutating func reconcileReplicationController(_ look: inout Reconciliation) {
-    guard let controller = look.cache.get(ReplicationController.self, look.key) else {
-      return replicas.forget(look.key)
+  mutating func reconcileReplicationController(_ context: inout Reconciliation) {
+    guard let controller = context.cache.get(ReplicationController.self, context.key) else {
+      return replicas.forget(context.key)
     }
     let owner = ReplicaManager.Owner(
       record: controller, kind: Catalog.replicationControllers,
@@ -57,12 +57,12 @@ package struct ReplicaSetController: Sendable {
           ? .nothing : Selector(labels: controller.spec.selector),
         templateLabels: controller.spec.template.metadata.labels),
       minReadySeconds: controller.spec.minReadySeconds, status: controller.status)
-    let status = replicas.reconcile(owner, &look)
-    look.updateStatus(of: controller, \.status, to: status)
+    let status = replicas.reconcile(owner, &context)
+    context.updateStatus(of: controller, \.status, to: status)
   }
 }
 
-/// The events that replica controllers leave.
+/// The events that workload controllers record for the creation or deletion of a pod.
 enum ReplicaEvents {
   static func drafts(
     _ request: Request, _ response: Response, _ owner: any Record

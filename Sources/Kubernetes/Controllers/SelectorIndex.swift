@@ -1,20 +1,21 @@
 import Resources
 import Simulation
 
-/// Which pods each selector of a namespace chooses: kept up to date pod by pod, for Services and disruption budgets.
+/// The pods that each Service or PodDisruptionBudget selects, updated for each pod event. An owner
+/// here is the object that has the selector.
 package struct SelectorIndex: Sendable {
   private struct Entry: Sendable {
     let selector: Selector
-    /// Chosen pods; a slot each, in the order of their coming.
+    /// Each selected pod's index in `rows`. A row becomes nil when its pod is no longer selected.
     var slots = PagedDictionary<ObjectKey, Int>()
     var rows = PagedArray<ObjectKey?>()
 
-    mutating func set(_ pod: ObjectKey, isChosen: Bool) {
+    mutating func set(_ pod: ObjectKey, isSelected: Bool) {
       if let slot = slots[pod] {
-        guard !isChosen else { return }
+        guard !isSelected else { return }
         rows[slot] = nil
         slots[pod] = nil
-      } else if isChosen {
+      } else if isSelected {
         slots[pod] = rows.count
         rows.append(pod)
       }
@@ -22,12 +23,12 @@ package struct SelectorIndex: Sendable {
   }
 
   private var entries = PagedDictionary<ObjectKey, Entry>()
-  /// By namespace: who selects there.
+  /// The objects that have a selector, by namespace.
   private var owners: [String: [ObjectKey]] = [:]
 
   init() {}
 
-  /// Takes in an object with a selector; nil when it is gone or selects nobody.
+  /// Sets an object's selector. Pass nil if the object was deleted or has no selector.
   mutating func set(_ owner: ObjectKey, _ selector: Selector?, _ cache: ClusterCache) {
     guard let selector else {
       entries[owner] = nil
@@ -39,12 +40,12 @@ package struct SelectorIndex: Sendable {
     var entry = Entry(selector: selector)
     for record in cache.table(Catalog.pods).records
     where record.namespace == owner.namespace && selector.matches(record.metadata.labels) {
-      entry.set(record.key, isChosen: true)
+      entry.set(record.key, isSelected: true)
     }
     entries[owner] = entry
   }
 
-  /// Takes in a pod's change and gives back whose selectors choose it, before or after.
+  /// Applies a pod's change, and returns the objects that select the pod before or after it.
   mutating func observe(_ old: Object<Pod>?, _ new: Object<Pod>?) -> [ObjectKey] {
     guard !owners.isEmpty, let pod = new ?? old else { return [] }
     var found: [ObjectKey] = []
@@ -55,8 +56,9 @@ package struct SelectorIndex: Sendable {
       guard before || after else { continue }
       found.append(owner)
       if entry.slots[pod.key] == nil || !after {
+        // Drop the stored copy first, so that the write does not copy the entry's pages.
         entries[owner] = nil
-        entry.set(pod.key, isChosen: after)
+        entry.set(pod.key, isSelected: after)
         entries[owner] = entry
       }
     }

@@ -4,15 +4,16 @@ import Simulation
 import Store
 import Tree
 
-/// Evicts pods from nodes with a NoExecute taint that they do not bear, or bear only for a while.
+/// Evicts pods that do not tolerate their node's NoExecute taints, or whose `tolerationSeconds` has
+/// expired.
 ///
-/// After `pkg/controller/tainteviction`: the time that a pod is given counts from when the controller saw the taint.
+/// As in `pkg/controller/tainteviction`, that period starts when the controller sees the taint.
 package struct TaintEvictionController: Sendable {
   private var podsByNode = PagedDictionary<TextKey, [ObjectKey]>()
-  /// False until a node has had a taint: so long no pod's node needs to be looked up.
+  /// False until any node has had a taint. Until then, pod events skip the node lookup.
   var hasSeenTaint = false
-  /// The start of each pod's toleration period; before that, the pod tolerated its node.
-  private var running = PagedDictionary<ObjectKey, Instant>()
+  /// When each pod's `tolerationSeconds` countdown started.
+  private var countdownStarts = PagedDictionary<ObjectKey, Instant>()
 
   package init() {}
 
@@ -20,7 +21,7 @@ package struct TaintEvictionController: Sendable {
     if let old, let new, old.body.sharedSpec.isIdentical(to: new.body.sharedSpec) { return }
     let before = old?.spec.nodeName ?? ""
     let after = new?.spec.nodeName ?? ""
-    if new == nil, let old, !running.isEmpty { running[old.key] = nil }
+    if new == nil, let old, !countdownStarts.isEmpty { countdownStarts[old.key] = nil }
     guard before != after || new == nil else { return }
     if !before.isEmpty, let old { podsByNode[TextKey(before)]?.removeAll { $0 == old.key } }
     if !after.isEmpty, let new { podsByNode[TextKey(after), default: []].append(new.key) }
@@ -30,6 +31,7 @@ package struct TaintEvictionController: Sendable {
     podsByNode[TextKey(node)] ?? []
   }
 
+  /// True if the pod's node has a NoExecute taint.
   func isConcerned(_ pod: Object<Pod>, _ cache: ClusterCache) -> Bool {
     guard hasSeenTaint, !pod.spec.nodeName.isEmpty,
       let node = cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
@@ -37,60 +39,61 @@ package struct TaintEvictionController: Sendable {
     return node.spec.taints.contains { $0.effect == "NoExecute" }
   }
 
-  mutating func reconcile(_ look: inout Reconciliation) {
-    guard let pod = look.cache.get(Pod.self, look.key), !pod.metadata.isBeingDeleted,
-      let node = look.cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
+  mutating func reconcile(_ context: inout Reconciliation) {
+    guard let pod = context.cache.get(Pod.self, context.key), !pod.metadata.isBeingDeleted,
+      let node = context.cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
     else { return }
     let taints = node.spec.taints.filter { $0.effect == "NoExecute" }
     let tolerations = taints.map { taint in pod.spec.tolerations.first { $0.tolerates(taint) } }
     if let index = tolerations.firstIndex(where: { $0 == nil }) {
-      evict(pod, &look)
-      return look.because(
+      evict(pod, &context)
+      return context.because(
         Text(
           "The pod does not tolerate the taint \(taints[index].text).",
           "该 Pod 不容忍污点 \(taints[index].text)。"))
     }
     guard let seconds = tolerations.compactMap({ $0?.tolerationSeconds }).min() else {
-      return callOff(pod, &look)
+      return cancelEviction(pod, &context)
     }
-    let since = running[look.key] ?? look.now
-    running[look.key] = since
-    let left = since + .seconds(max(0, min(seconds, 1 << 40))) - look.now
-    guard left <= .zero else { return look.again(after: left) }
-    evict(pod, &look)
+    let since = countdownStarts[context.key] ?? context.now
+    countdownStarts[context.key] = since
+    // The cap keeps the conversion from seconds from overflowing.
+    let remaining = since + .seconds(max(0, min(seconds, 1 << 40))) - context.now
+    guard remaining <= .zero else { return context.again(after: remaining) }
+    evict(pod, &context)
     let taint: Taint = taints[tolerations.firstIndex { $0?.tolerationSeconds == seconds } ?? 0]
-    look.because(
+    context.because(
       Text(
         "The pod's toleration of \(taint.text) ran out after \(seconds) seconds.",
         "该 Pod 对 \(taint.text) 的容忍时间（\(seconds) 秒）已到。"))
   }
 
-  /// Cancels the eviction of a pod.
-  private mutating func callOff(_ pod: Object<Pod>, _ look: inout Reconciliation) {
-    guard running[look.key] != nil else { return }
-    running[look.key] = nil
-    look.event(
-      nameless(pod), "TaintManagerEviction", "Cancelling deletion of Pod \(pod.key.text)")
+  private mutating func cancelEviction(_ pod: Object<Pod>, _ context: inout Reconciliation) {
+    guard countdownStarts[context.key] != nil else { return }
+    countdownStarts[context.key] = nil
+    context.event(
+      withoutUID(pod), "TaintManagerEviction", "Cancelling deletion of Pod \(pod.key.text)")
   }
 
-  /// Its events name a pod and not its UID, so that `describe` does not find them.
-  private func nameless(_ pod: Object<Pod>) -> Object<Pod> {
+  /// The pod as the subject of an event. Upstream's events omit the UID, so `kubectl describe` does
+  /// not show them.
+  private func withoutUID(_ pod: Object<Pod>) -> Object<Pod> {
     Object(Metadata(name: pod.name, namespace: pod.namespace), pod.body)
   }
 
-  private mutating func evict(_ pod: Object<Pod>, _ look: inout Reconciliation) {
-    running[look.key] = nil
-    look.event(
-      nameless(pod), "TaintManagerEviction", "Marking for deletion Pod \(pod.key.text)")
+  private mutating func evict(_ pod: Object<Pod>, _ context: inout Reconciliation) {
+    countdownStarts[context.key] = nil
+    context.event(
+      withoutUID(pod), "TaintManagerEviction", "Marking for deletion Pod \(pod.key.text)")
     var target = PodCondition(
       type: "DisruptionTarget", status: "True", reason: "DeletionByTaintManager",
       message: "Taint manager: deleting due to NoExecute taint")
-    target.lastTransitionTime = Time(look.now)
+    target.lastTransitionTime = Time(context.now)
     var body = pod.body
-    body.status.set(target, at: Time(look.now))
-    look.update(Object(pod.metadata, body), subresource: "status")
-    look.delete(pod, kind: Catalog.pods)
-    look.noteAction(
+    body.status.set(target, at: Time(context.now))
+    context.update(Object(pod.metadata, body), subresource: "status")
+    context.delete(pod, kind: Catalog.pods)
+    context.noteAction(
       "\(pod.name) has no toleration left for the NoExecute taint on \(pod.spec.nodeName).",
       "\(pod.name) 对 \(pod.spec.nodeName) 的 NoExecute 污点没有容忍度，或容忍时间已到。")
   }

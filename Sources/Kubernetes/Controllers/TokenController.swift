@@ -3,8 +3,8 @@ import Resources
 import Store
 import Tree
 
-/// Fills a Secret of the type `kubernetes.io/service-account-token` with a token that lasts as long as the Secret, and
-/// deletes the Secret when its account is gone.
+/// Fills a Secret of the type `kubernetes.io/service-account-token` with a token that lasts as long
+/// as the Secret, and deletes the Secret when its account is gone.
 enum TokenController {
   private static let nameKey = "kubernetes.io/service-account.name"
   private static let uidKey = "kubernetes.io/service-account.uid"
@@ -16,25 +16,26 @@ enum TokenController {
       ? record.metadata.annotations[nameKey] : nil
   }
 
-  static func reconcile(_ look: inout Reconciliation) {
-    guard let secret = look.cache.get(Secret.self, look.key), let name = account(of: secret) else {
+  static func reconcile(_ context: inout Reconciliation) {
+    guard let secret = context.cache.get(Secret.self, context.key), let name = account(of: secret)
+    else {
       return
     }
     var metadata = secret.metadata
     var body = secret.body
-    guard let account = look.cache.get(ServiceAccount.self, ObjectKey(secret.namespace, name)),
-      metadata.annotations[uidKey] ?? account.uid == account.uid
-    else { return look.delete(secret, kind: Catalog.secrets) }
+    guard let account = context.cache.get(ServiceAccount.self, ObjectKey(secret.namespace, name)),
+      (metadata.annotations[uidKey] ?? account.uid) == account.uid
+    else { return context.delete(secret, kind: Catalog.secrets) }
     body.data["ca.crt"] = Base64.encoded((CertificateAuthority.clusterCertificate?.pem ?? "").utf8)
-    if body.data["namespace"] ?? "" == "" {
+    if (body.data["namespace"] ?? "") == "" {
       body.data["namespace"] = Base64.encoded(secret.namespace.utf8)
     }
-    if body.data["token"] ?? "" == "" {
+    if (body.data["token"] ?? "") == "" {
       body.data["token"] = Base64.encoded(token(in: secret, for: account).text.utf8)
     }
     guard body != secret.body else { return }
     metadata.annotations[uidKey] = account.uid
-    look.update(Object(metadata, body))
+    context.update(Object(metadata, body))
   }
 
   private static func token(in secret: Object<Secret>, for account: Object<ServiceAccount>)

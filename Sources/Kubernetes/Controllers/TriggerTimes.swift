@@ -2,12 +2,14 @@ import Resources
 import Simulation
 import Tree
 
-/// The time of the last change that triggered an endpoints update, by Service (client-go's `TriggerTimeTracker`).
+/// Tracks the time of the change that triggered each Service's endpoints update (upstream's
+/// `TriggerTimeTracker`).
 ///
-/// The network's latency is measured from it: kube-proxy compares it with the moment at which its rules stand.
+/// kube-proxy measures network programming latency from that time until its rules are in place.
 struct TriggerTimes: Sendable {
   static let annotation = "endpoints.kubernetes.io/last-change-trigger-time"
 
+  /// The Service's creation time and its pods' last readiness changes, as of the last reconcile.
   private struct Seen: Sendable {
     var service: Time?
     var pods = PagedDictionary<String, Time>()
@@ -17,7 +19,8 @@ struct TriggerTimes: Sendable {
 
   mutating func forget(_ key: ObjectKey) { services[key] = nil }
 
-  /// The earliest of the changes since the last look; nil when nothing has become ready or unready.
+  /// Returns the time of the earliest change since the last call, or nil if no pod's readiness has
+  /// changed. The first call returns the Service's creation time.
   mutating func change(_ service: Object<Service>, _ pods: [Object<Pod>]) -> Time? {
     let key = ObjectKey(service.namespace, service.name)
     let before = services[key]
@@ -37,7 +40,7 @@ struct TriggerTimes: Sendable {
     return before == nil ? seen.service : earliest
   }
 
-  /// Writes the time into an object that is about to be written, or takes an old one out.
+  /// Sets the trigger time annotation, or removes it if `time` is nil.
   static func annotate(_ metadata: inout Metadata, _ time: Time?) {
     metadata.annotations[annotation] = time.map { Timestamp(seconds: $0.unixSeconds).text }
   }

@@ -2,23 +2,25 @@ import DequeModule
 import Resources
 import Simulation
 
-/// Keys that a controller has to look at: each at most once, never twice at a time, later after failures.
+/// A controller's queue of keys to reconcile, like client-go's rate-limited `workqueue`.
 ///
-/// After client-go's `workqueue`: a key that is added while it is being worked on comes back afterwards.
+/// A key is queued at most once and is never processed twice at the same time. A key that is added
+/// while it is being processed is queued again when it is `done`.
 package struct WorkQueue: Sendable {
   private var waiting = Deque<ObjectKey>()
+  /// Keys that need a reconcile, whether they are queued or still being processed.
   private var dirty = PagedSet<ObjectKey>()
   private var processing = PagedSet<ObjectKey>()
   private var failures = PagedDictionary<ObjectKey, Int>()
-  /// When the keys are due that are to be added later.
-  private var later = PagedDictionary<ObjectKey, Instant>()
+  /// The time at which each delayed key is due.
+  private var dueTimes = PagedDictionary<ObjectKey, Instant>()
 
   package init() {}
 
   package var isEmpty: Bool { waiting.isEmpty }
   package var keys: [ObjectKey] { Array(waiting) }
 
-  /// Gives back whether there is something new to take.
+  /// Returns true if the key was appended to the queue.
   package mutating func add(_ key: ObjectKey) -> Bool {
     guard dirty.insert(key) else { return false }
     if processing.contains(key) { return false }
@@ -33,7 +35,7 @@ package struct WorkQueue: Sendable {
     return key
   }
 
-  /// Gives back whether the key was added meanwhile and waits again.
+  /// Ends a key's processing. Returns true if the key was added meanwhile and is now queued again.
   package mutating func done(_ key: ObjectKey) -> Bool {
     processing.remove(key)
     guard dirty.contains(key) else { return false }
@@ -41,23 +43,26 @@ package struct WorkQueue: Sendable {
     return true
   }
 
-  /// Gives back whether a timer is needed: a key waits for one instant only, the earliest (client-go's delaying queue).
+  /// Schedules a key for later, and returns true if the caller must set a timer. Only a key's
+  /// earliest time is kept, as in client-go's delaying queue.
   package mutating func add(_ key: ObjectKey, at instant: Instant) -> Bool {
-    if let known = later[key], known <= instant { return false }
-    later[key] = instant
+    if let known = dueTimes[key], known <= instant { return false }
+    dueTimes[key] = instant
     return true
   }
 
-  /// Gives back whether there is something new to take; a timer that an earlier one has overtaken adds nothing.
+  /// Adds a delayed key when its timer fires, and returns true if it was appended to the queue. A
+  /// timer that an earlier one superseded does nothing.
   package mutating func addDue(_ key: ObjectKey, now: Instant) -> Bool {
-    guard let instant = later[key], instant <= now else { return false }
-    later[key] = nil
+    guard let instant = dueTimes[key], instant <= now else { return false }
+    dueTimes[key] = nil
     return add(key)
   }
 
+  /// Resets a key's backoff.
   package mutating func forget(_ key: ObjectKey) { failures[key] = nil }
 
-  /// How long to wait after one more failure: 5 ms doubled each time, at most 1,000 s.
+  /// Counts a failure and returns the backoff, which doubles from 5 ms up to 1,000 s.
   package mutating func delayAfterFailure(_ key: ObjectKey) -> Milliseconds {
     let count = failures[key] ?? 0
     failures[key] = count + 1

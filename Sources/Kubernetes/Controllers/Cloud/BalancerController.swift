@@ -3,8 +3,9 @@ import Resources
 import Simulation
 import Tree
 
-/// The service controller of the cloud controller manager (cloud-provider's controllers/service): it keeps a load
-/// balancer for each Service of type LoadBalancer. Without a cloud, such Services stay pending.
+/// The cloud controller manager's service controller (cloud-provider's controllers/service). It
+/// maintains a load balancer for each Service of type LoadBalancer. Without a cloud, such Services
+/// stay pending.
 package enum BalancerController {
   static let finalizer: String = "service.kubernetes.io/load-balancer-cleanup"
   /// GKE's annotation for an internal load balancer, and its older spelling.
@@ -13,27 +14,30 @@ package enum BalancerController {
   ]
   private static let provisioningTime: Milliseconds = .seconds(20)
 
-  /// Readiness plays no part: the load balancer's health check finds the nodes that have failed (KEP-3458).
+  /// True if load balancers may send traffic to the node. Readiness is ignored, because the load
+  /// balancer's health check detects failed nodes (KEP-3458).
   static func isBackend(_ node: Object<Node>) -> Bool {
     let label = node.metadata.labels["node.kubernetes.io/exclude-from-external-load-balancers"]
     return !node.metadata.isBeingDeleted && (label == nil || label == "false")
   }
 
-  static func reconcile(_ cloud: inout Cloud, _ look: inout Reconciliation) {
-    let key = look.key
-    let service = look.cache.get(Service.self, key)
+  static func reconcile(_ cloud: inout Cloud, _ context: inout Reconciliation) {
+    let key = context.key
+    let service = context.cache.get(Service.self, key)
     // A Service of another load balancer class belongs to another controller.
     if let service, service.spec.type == "LoadBalancer", !service.metadata.isBeingDeleted,
       service.spec.rest["loadBalancerClass"] == nil
     {
-      return ensure(service, &cloud, &look)
+      return ensure(service, &cloud, &context)
     }
     cloud.loadBalancers.removeAll { $0.service == key }
-    if let service, service.metadata.finalizers.contains(finalizer) { release(service, &look) }
+    if let service, service.metadata.finalizers.contains(finalizer) { release(service, &context) }
   }
 
+  /// Requests a load balancer, waits `provisioningTime`, and publishes the address in the Service's
+  /// status.
   private static func ensure(
-    _ service: Object<Service>, _ cloud: inout Cloud, _ look: inout Reconciliation
+    _ service: Object<Service>, _ cloud: inout Cloud, _ context: inout Reconciliation
   ) {
     let isInternal = typeAnnotations.contains {
       ["Internal", "internal"].contains(service.metadata.annotations[$0] ?? "")
@@ -43,72 +47,75 @@ package enum BalancerController {
       $0.service == service.key && ($0.uid != service.uid || $0.isInternal != isInternal)
     }
     if !cloud.loadBalancers.contains(where: { $0.service == service.key }) {
-      look.event(service, "EnsuringLoadBalancer", "Ensuring load balancer")
-      look.note(
+      context.event(service, "EnsuringLoadBalancer", "Ensuring load balancer")
+      context.note(
         "The Service has no load balancer yet, so the controller requests one from the cloud.",
         "该 Service 还没有负载均衡器，控制器向云平台申请一个。")
       cloud.loadBalancers.append(
         Cloud.LoadBalancer(
-          service: service.key, uid: service.uid, isInternal: isInternal, requested: look.now))
+          service: service.key, uid: service.uid, isInternal: isInternal, requested: context.now))
     }
-    look.setFinalizer(finalizer, true, on: service, kind: Catalog.services)
+    context.setFinalizer(finalizer, true, on: service, kind: Catalog.services)
     guard let index = cloud.loadBalancers.firstIndex(where: { $0.service == service.key }) else {
       return
     }
     var balancer = cloud.loadBalancers[index]
-    let remaining = balancer.requested + provisioningTime - look.now
-    if remaining > .zero { return look.again(after: remaining) }
+    let remaining = balancer.requested + provisioningTime - context.now
+    if remaining > .zero { return context.again(after: remaining) }
     guard let address = balancer.address ?? cloud.allocateAddress(isInternal: isInternal) else {
-      look.event(
+      context.event(
         service, "SyncLoadBalancerFailed",
         "Error syncing load balancer: failed to ensure load balancer: no address is available",
         isWarning: true)
-      return look.again(after: .seconds(300))
+      return context.again(after: .seconds(300))
     }
     balancer.address = address
-    configure(&balancer, for: service, &look)
+    configure(&balancer, for: service, &context)
     cloud.loadBalancers[index] = balancer
     guard service.status.loadBalancer["ingress"]?.array?.first?["ip"]?.string != address else {
       return
     }
-    look.patch(
+    context.patch(
       service, kind: Catalog.services,
       ["status": ["loadBalancer": ["ingress": [["ip": .string(address), "ipMode": "VIP"]]]]],
       type: .merge, subresource: "status")
-    look.promise(service, "EnsuredLoadBalancer", "Ensured load balancer")
+    context.promise(service, "EnsuredLoadBalancer", "Ensured load balancer")
   }
 
+  /// Updates the load balancer's settings and backends, and records events for what changed.
   private static func configure(
-    _ balancer: inout Cloud.LoadBalancer, for service: Object<Service>, _ look: inout Reconciliation
+    _ balancer: inout Cloud.LoadBalancer, for service: Object<Service>,
+    _ context: inout Reconciliation
   ) {
     let settings = Cloud.Settings(service)
-    let nodes = look.cache.all(Node.self).filter(isBackend).map(\.name).sortedByBytes()
+    let nodes = context.cache.all(Node.self).filter(isBackend).map(\.name).sortedByBytes()
     defer {
       balancer.settings = settings
       balancer.nodes = nodes
     }
     if nodes.isEmpty, balancer.settings == nil || !balancer.nodes.isEmpty {
-      look.event(
+      context.event(
         service, "UnAvailableLoadBalancer", "There are no available nodes for LoadBalancer",
         isWarning: true)
     }
     guard let previous = balancer.settings else { return }
     if previous != settings {
-      look.event(service, "EnsuringLoadBalancer", "Ensuring load balancer")
-      look.event(service, "EnsuredLoadBalancer", "Ensured load balancer")
+      context.event(service, "EnsuringLoadBalancer", "Ensuring load balancer")
+      context.event(service, "EnsuredLoadBalancer", "Ensured load balancer")
     } else if nodes != balancer.nodes, !nodes.isEmpty {
-      look.event(service, "UpdatedLoadBalancer", "Updated load balancer with new hosts")
+      context.event(service, "UpdatedLoadBalancer", "Updated load balancer with new hosts")
     }
   }
 
-  private static func release(_ service: Object<Service>, _ look: inout Reconciliation) {
-    look.event(service, "DeletingLoadBalancer", "Deleting load balancer")
+  /// Clears the Service's address and finalizer after its load balancer has been removed.
+  private static func release(_ service: Object<Service>, _ context: inout Reconciliation) {
+    context.event(service, "DeletingLoadBalancer", "Deleting load balancer")
     if !service.metadata.isBeingDeleted {
-      look.patch(
+      context.patch(
         service, kind: Catalog.services, ["status": ["loadBalancer": ["ingress": .null]]],
         type: .merge, subresource: "status")
     }
-    look.setFinalizer(finalizer, false, on: service, kind: Catalog.services)
-    look.promise(service, "DeletedLoadBalancer", "Deleted load balancer")
+    context.setFinalizer(finalizer, false, on: service, kind: Catalog.services)
+    context.promise(service, "DeletedLoadBalancer", "Deleted load balancer")
   }
 }

@@ -3,7 +3,7 @@ import Resources
 import Store
 import Tree
 
-// Which of the cloud's controllers handles which change.
+// Routes watch events and reconciles to the controllers of the cloud controller manager.
 extension Cloud {
   static let ingresses: Int = Catalog.index(of: Ingress.self)
 
@@ -34,12 +34,12 @@ extension Cloud {
     return work.map { ControllerManager.Route(controller: $0, key: $1) }
   }
 
-  mutating func reconcile(_ look: inout Reconciliation) {
-    switch look.controller {
-    case .cloudNode: CloudNodeController.reconcile(self, &look)
-    case .cloudRoute: CloudRouteController.reconcile(&self, &look)
-    case .cloudIngress: GKEIngressController.reconcile(&self, &look)
-    default: BalancerController.reconcile(&self, &look)
+  mutating func reconcile(_ context: inout Reconciliation) {
+    switch context.controller {
+    case .cloudNode: CloudNodeController.reconcile(self, &context)
+    case .cloudRoute: CloudRouteController.reconcile(&self, &context)
+    case .cloudIngress: GKEIngressController.reconcile(&self, &context)
+    default: BalancerController.reconcile(&self, &context)
     }
   }
 }

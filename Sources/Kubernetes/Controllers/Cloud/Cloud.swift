@@ -31,7 +31,7 @@ package struct Cloud: Sendable {
       "service.beta.kubernetes.io/load-balancer-source-ranges"
 
     package let ports: [LoadBalancer.Port]
-    /// Empty where every client is allowed.
+    /// Empty if every client is allowed.
     package let sourceRanges: [String]
     /// True when only nodes with a ready endpoint pass the health check.
     package let isLocal: Bool
@@ -75,15 +75,17 @@ package struct Cloud: Sendable {
 
   package init(isGKE: Bool) { self.isGKE = isGKE }
 
-  /// The next unused address; nil when there is none. External ones are from TEST-NET-3 (RFC 5737), internal ones from
-  /// the end of GKE's default subnet, 10.128.0.0/20.
+  /// Returns the next unused address, or nil if the pool of 200 is exhausted. External addresses
+  /// come from TEST-NET-3 (RFC 5737), and internal ones from the end of GKE's default subnet,
+  /// 10.128.0.0/20.
   mutating func allocateAddress(isInternal: Bool) -> String? {
     let used = Set(loadBalancers.compactMap(\.address) + httpLoadBalancers.compactMap(\.address))
     for _ in 0..<200 {
       if isInternal { internalCount += 1 } else { externalCount += 1 }
-      let address = IPv4Address(
+      // The pools start at 10.128.15.9 and 203.0.113.9.
+      let bits: UInt32 =
         isInternal ? 0x0A80_0F09 + internalCount % 200 : 0xCB00_7109 + externalCount % 200
-      ).description
+      let address = IPv4Address(bits).description
       if !used.contains(address) { return address }
     }
     return nil

@@ -2,22 +2,22 @@ import ClusterAPI
 import Resources
 import Tree
 
-/// Initializes a Node from its virtual machine, and deletes a Node that is not ready and has none (cloud-provider's
-/// controllers/node and controllers/nodelifecycle).
+/// Initializes a Node from its virtual machine, and deletes a Node that is not ready and whose
+/// virtual machine is gone (cloud-provider's controllers/node and controllers/nodelifecycle).
 enum CloudNodeController {
-  private static let uninitialized: String = "node.cloudprovider.kubernetes.io/uninitialized"
+  private static let uninitializedTaint: String = "node.cloudprovider.kubernetes.io/uninitialized"
 
-  static func reconcile(_ cloud: Cloud, _ look: inout Reconciliation) {
-    guard let node = look.cache.get(Node.self, look.key) else { return }
-    let isTainted = node.spec.taints.contains { $0.key == uninitialized }
+  static func reconcile(_ cloud: Cloud, _ context: inout Reconciliation) {
+    guard let node = context.cache.get(Node.self, context.key) else { return }
+    let isTainted = node.spec.taints.contains { $0.key == uninitializedTaint }
     let isReady = node.status.conditions.contains { $0.type == "Ready" && $0.status == "True" }
     if isReady, !isTainted, !node.spec.providerID.isEmpty { return }
     guard cloud.instances.contains(node.name) else {
       if isReady { return }
-      look.event(
+      context.event(
         node, "DeletingNode",
         "Deleting node \(node.name) because it does not exist in the cloud provider")
-      return look.delete(node, kind: Catalog.nodes)
+      return context.delete(node, kind: Catalog.nodes)
     }
     guard isTainted || node.spec.providerID.isEmpty else { return }
     var spec: Value = .emptyObject
@@ -28,12 +28,12 @@ enum CloudNodeController {
     }
     if isTainted {
       let taints = node.tree["spec"]?["taints"]?.array ?? []
-      spec["taints"] = .array(taints.filter { $0["key"]?.string != uninitialized })
+      spec["taints"] = .array(taints.filter { $0["key"]?.string != uninitializedTaint })
     }
-    look.note(
+    context.note(
       "The controller initializes the Node from its virtual machine in the cloud.",
       "控制器根据云平台上的虚拟机初始化该节点。")
-    look.patch(node, kind: Catalog.nodes, ["spec": spec], type: .merge)
-    if isTainted { look.promise(node, "Synced", "Node synced successfully") }
+    context.patch(node, kind: Catalog.nodes, ["spec": spec], type: .merge)
+    if isTainted { context.promise(node, "Synced", "Node synced successfully") }
   }
 }

@@ -3,56 +3,59 @@ import Resources
 import Simulation
 import Tree
 
-/// GKE's Ingress controller (kubernetes/ingress-gce): it keeps an HTTP load balancer for each Ingress. On GKE it is a
-/// separate process of the hidden control plane; here it shares the cloud controller manager's.
+/// GKE's Ingress controller (kubernetes/ingress-gce), which maintains an HTTP load balancer for
+/// each Ingress. On GKE it is a separate process in the managed control plane. Here it runs in the
+/// cloud controller manager.
 package enum GKEIngressController {
   package static let classAnnotation: String = "kubernetes.io/ingress.class"
   static let finalizer: String = "networking.gke.io/ingress-finalizer-V2"
   private static let provisioningTime: Milliseconds = .seconds(60)
 
-  /// GKE goes by the annotation. Without it, GKE takes only an Ingress that has no `ingressClassName`.
+  /// True if this controller handles the Ingress. The class annotation decides. Without the
+  /// annotation, GKE handles only an Ingress that has no `ingressClassName`.
   package static func selects(_ ingress: Object<Ingress>) -> Bool {
     ingress.metadata.annotations[classAnnotation].map { $0 == "gce" }
       ?? (ingress.spec.ingressClassName == nil)
   }
 
-  static func reconcile(_ cloud: inout Cloud, _ look: inout Reconciliation) {
-    let key = look.key
-    let found = look.cache.get(Ingress.self, key)
+  static func reconcile(_ cloud: inout Cloud, _ context: inout Reconciliation) {
+    let key = context.key
+    let found = context.cache.get(Ingress.self, key)
     guard let ingress = found, selects(ingress), !ingress.metadata.isBeingDeleted else {
       cloud.httpLoadBalancers.removeAll { $0.ingress.key == key }
       guard let found, found.metadata.finalizers.contains(finalizer) else { return }
-      if !found.metadata.isBeingDeleted { publish(.null, in: found, &look) }
-      return look.setFinalizer(finalizer, false, on: found, kind: Cloud.ingresses)
+      if !found.metadata.isBeingDeleted { publish(.null, in: found, &context) }
+      return context.setFinalizer(finalizer, false, on: found, kind: Cloud.ingresses)
     }
-    look.setFinalizer(finalizer, true, on: ingress, kind: Cloud.ingresses)
-    if let problem = problem(of: ingress, look.cache) {
-      return look.event(
+    context.setFinalizer(finalizer, true, on: ingress, kind: Cloud.ingresses)
+    if let problem = problem(of: ingress, context.cache) {
+      return context.event(
         ingress, "Translate", "Translation failed: invalid ingress spec: \(problem)",
         isWarning: true)
     }
     guard let index = cloud.httpLoadBalancers.firstIndex(where: { $0.ingress.key == key }) else {
-      look.event(ingress, "Sync", "Scheduled for sync")
-      cloud.httpLoadBalancers.append(Cloud.HTTPLoadBalancer(ingress: ingress, requested: look.now))
-      return look.again(after: provisioningTime)
+      context.event(ingress, "Sync", "Scheduled for sync")
+      cloud.httpLoadBalancers.append(
+        Cloud.HTTPLoadBalancer(ingress: ingress, requested: context.now))
+      return context.again(after: provisioningTime)
     }
     cloud.httpLoadBalancers[index].ingress = ingress
     let balancer = cloud.httpLoadBalancers[index]
-    let remaining = balancer.requested + provisioningTime - look.now
-    if remaining > .zero { return look.again(after: remaining) }
+    let remaining = balancer.requested + provisioningTime - context.now
+    if remaining > .zero { return context.again(after: remaining) }
     guard let address = balancer.address ?? cloud.allocateAddress(isInternal: false) else {
-      return look.again(after: .seconds(300))
+      return context.again(after: .seconds(300))
     }
     cloud.httpLoadBalancers[index].address = address
     if ingress.status.loadBalancer["ingress"]?.array?.first?["ip"]?.string == address { return }
-    publish([["ip": .string(address)]], in: ingress, &look)
-    look.promise(ingress, "IPChanged", "IP is now \(address)")
+    publish([["ip": .string(address)]], in: ingress, &context)
+    context.promise(ingress, "IPChanged", "IP is now \(address)")
   }
 
   private static func publish(
-    _ addresses: Value, in ingress: Object<Ingress>, _ look: inout Reconciliation
+    _ addresses: Value, in ingress: Object<Ingress>, _ context: inout Reconciliation
   ) {
-    look.patch(
+    context.patch(
       ingress, kind: Cloud.ingresses, ["status": ["loadBalancer": ["ingress": addresses]]],
       type: .merge, subresource: "status")
   }

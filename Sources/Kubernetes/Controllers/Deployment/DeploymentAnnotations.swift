@@ -2,7 +2,8 @@ import Resources
 import Simulation
 import Tree
 
-/// The annotations by which a Deployment keeps its book on ReplicaSets (`deployment_util.go`).
+/// The annotations in which a Deployment tracks its ReplicaSets' revisions and sizes
+/// (`deployment_util.go`).
 enum DeploymentAnnotation {
   static let revision = "deployment.kubernetes.io/revision"
   static let revisionHistory = "deployment.kubernetes.io/revision-history"
@@ -12,25 +13,28 @@ enum DeploymentAnnotation {
 }
 
 extension Record {
-  /// The number of the rollout that an object belongs to; 0 when it has none.
+  /// The object's `deployment.kubernetes.io/revision` annotation, or 0 if it has none.
   package var revision: Int64 {
     metadata.annotations[DeploymentAnnotation.revision].flatMap { Int64($0) } ?? 0
   }
 }
 
 extension DeploymentController {
-  /// The Deployment's annotations, but for its book-keeping and what kubectl last applied.
+  /// Copies a Deployment's annotations to a ReplicaSet, except the controller's own and kubectl's
+  /// last applied configuration.
   func copyAnnotations(from deployment: Metadata, to set: inout Metadata) {
-    let own = [
+    let skipped = [
       DeploymentAnnotation.revision, DeploymentAnnotation.revisionHistory,
       DeploymentAnnotation.desiredReplicas, DeploymentAnnotation.maxReplicas,
       DeploymentAnnotation.lastApplied, "deprecated.deployment.rollback.to",
     ]
-    for (name, text) in deployment.annotations where !own.contains(name) {
+    for (name, text) in deployment.annotations where !skipped.contains(name) {
       set.annotations[name] = text
     }
   }
 
+  /// Sets the revision annotation. A reused ReplicaSet keeps its earlier revisions in
+  /// `revision-history`.
   func setRevision(_ revision: Int64, _ metadata: inout Metadata) {
     if let old = metadata.annotations[DeploymentAnnotation.revision], old != String(revision),
       metadata.ownerReferences.contains(where: { $0.kind == "Deployment" })
@@ -48,24 +52,24 @@ extension DeploymentController {
       limits(rollout).maxReplicas)
   }
 
-  func writeRevision(_ revision: Int64, _ rollout: Rollout, _ look: inout Reconciliation) {
+  func writeRevision(_ revision: Int64, _ rollout: Rollout, _ context: inout Reconciliation) {
     var metadata = rollout.deployment.metadata
     metadata.annotations[DeploymentAnnotation.revision] = String(revision)
-    look.update(Object(metadata, rollout.deployment.body))
+    context.update(Object(metadata, rollout.deployment.body))
   }
 }
 
-/// Tells templates apart by a short text.
+/// Computes the `pod-template-hash` label, which identifies a pod template.
 package enum TemplateHash {
-  /// A number of 32 bits in the alphabet of names, as `pod-template-hash` shows it.
+  /// The template's 32-bit hash, in the alphabet of generated names.
   ///
-  /// Kubernetes hashes Go's dump of the struct with FNV-1a, and so does this with its JSON: equal in form,
-  /// not in value.
+  /// Kubernetes applies FNV-1a to Go's dump of the struct. This applies FNV-1a to the JSON, so the
+  /// hash has the same format but a different value.
   package static func text(_ template: PodTemplate, collisions: Int32?) -> String {
     var hash: UInt32 = 2_166_136_261
     func mix(_ byte: UInt8) { hash = (hash ^ UInt32(byte)) &* 16_777_619 }
     // Transcripts refer to pods by name, so the hashed form is the same in every release.
-    var hashed = bare(template)
+    var hashed = withoutHashLabel(template)
     hashed.spec.setDefaultRequests()
     let text = hashed.tree.json().replacing(
       #""fieldRef":{"apiVersion":"v1","#, with: #""fieldRef":{"#)
@@ -76,17 +80,19 @@ package enum TemplateHash {
     return safe(String(hash))
   }
 
+  /// True if two templates are equal apart from their `pod-template-hash` labels.
   package static func isSame(_ left: PodTemplate, _ right: PodTemplate) -> Bool {
-    bare(left) == bare(right)
+    withoutHashLabel(left) == withoutHashLabel(right)
   }
 
-  private static func bare(_ template: PodTemplate) -> PodTemplate {
+  private static func withoutHashLabel(_ template: PodTemplate) -> PodTemplate {
     var template = template
     template.metadata.labels["pod-template-hash"] = nil
     return template
   }
 
-  /// `rand.SafeEncodeString`: digits become letters that spell no words.
+  /// Maps each byte to an alphabet without vowels, so that the result spells no words
+  /// (`rand.SafeEncodeString`).
   package static func safe(_ text: String) -> String {
     let alphabet = Array("bcdfghjklmnpqrstvwxz2456789".utf8)
     return String(

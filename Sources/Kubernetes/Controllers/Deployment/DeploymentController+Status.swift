@@ -3,22 +3,24 @@ import Simulation
 import Tree
 
 extension DeploymentController {
-  /// Writes the status once the writes of this reconcile have completed.
-  func writeStatusUnlessBusy(_ rollout: Rollout, _ look: inout Reconciliation) {
-    if look.requests.isEmpty { writeStatus(rollout, &look) }
+  /// Writes the status unless this reconcile has sent other requests. Their watch events trigger
+  /// another reconcile, which writes it.
+  func writeStatusUnlessBusy(_ rollout: Rollout, _ context: inout Reconciliation) {
+    if context.requests.isEmpty { writeStatus(rollout, &context) }
   }
 
-  func writeStatus(_ rollout: Rollout, _ look: inout Reconciliation) {
+  func writeStatus(_ rollout: Rollout, _ context: inout Reconciliation) {
     let deployment = rollout.deployment
-    var status = counted(rollout)
-    setAvailable(&status, rollout, look.now)
-    if !deployment.spec.paused { updateProgress(&status, rollout, &look) }
-    showFailure(&status, rollout, look.now)
-    look.updateStatus(of: deployment, \.status, to: status)
+    var status = statusWithCounts(rollout)
+    setAvailable(&status, rollout, context.now)
+    if !deployment.spec.paused { updateProgress(&status, rollout, &context) }
+    copyReplicaFailure(&status, rollout, context.now)
+    context.updateStatus(of: deployment, \.status, to: status)
   }
 
-  /// Copies a ReplicaSet's failure condition to the Deployment, preferring the new set's to the old ones'.
-  private func showFailure(
+  /// Copies a ReplicaSet's ReplicaFailure condition to the Deployment, preferring the new
+  /// ReplicaSet's.
+  private func copyReplicaFailure(
     _ status: inout DeploymentStatus, _ rollout: Rollout, _ now: Instant
   ) {
     let type = ReplicaManager.failure
@@ -32,7 +34,7 @@ extension DeploymentController {
     status.set(type, failure.status, failure.reason, failure.message, now)
   }
 
-  private func counted(_ rollout: Rollout) -> DeploymentStatus {
+  private func statusWithCounts(_ rollout: Rollout) -> DeploymentStatus {
     var status = rollout.deployment.status
     func sum(_ path: KeyPath<ReplicaSetStatus, Int32>) -> Int32 {
       rollout.all.reduce(0) { $0 +| $1.status[keyPath: path] }
@@ -64,44 +66,44 @@ extension DeploymentController {
     status.set("Progressing", isProgressing, reason, message, now)
   }
 
-  /// Complete, progressing or past its deadline (`syncRolloutStatus`).
+  /// Sets the Progressing condition to complete, progressing or timed out (`syncRolloutStatus`).
   private func updateProgress(
-    _ status: inout DeploymentStatus, _ rollout: Rollout, _ look: inout Reconciliation
+    _ status: inout DeploymentStatus, _ rollout: Rollout, _ context: inout Reconciliation
   ) {
     let deployment = rollout.deployment
     guard let deadline = deployment.spec.progressDeadlineSeconds, deadline != Int32.max else {
       return
     }
-    let known = deployment.status.condition("Progressing")
-    let set =
+    let existing = deployment.status.condition("Progressing")
+    let subject =
       rollout.new.map { "ReplicaSet \(quoted($0.name))" } ?? "Deployment \(quoted(deployment.name))"
     let isDone =
-      status.replicas == status.updatedReplicas && known?.reason == "NewReplicaSetAvailable"
+      status.replicas == status.updatedReplicas && existing?.reason == "NewReplicaSetAvailable"
     if isDone { return }
     if isFinished(status, rollout) {
       setProgress(
-        &status, "NewReplicaSetAvailable", "\(set) has successfully progressed.", look.now)
-    } else if hasMoved(status, deployment.status) {
-      if known?.status != "True" || known?.reason != "ReplicaSetUpdated" {
+        &status, "NewReplicaSetAvailable", "\(subject) has successfully progressed.", context.now)
+    } else if hasProgressed(status, deployment.status) {
+      if existing?.status != "True" || existing?.reason != "ReplicaSetUpdated" {
         status.conditions.removeAll { $0.type == "Progressing" }
       }
-      setProgress(&status, "ReplicaSetUpdated", "\(set) is progressing.", look.now)
-      status.touch("Progressing", look.now)
-      look.again(after: .seconds(Int64(deadline) +| 1))
-    } else if let known, known.reason != "ProgressDeadlineExceeded",
-      known.reason != "NewReplicaSetAvailable"
+      setProgress(&status, "ReplicaSetUpdated", "\(subject) is progressing.", context.now)
+      status.touch("Progressing", context.now)
+      context.again(after: .seconds(Int64(deadline) +| 1))
+    } else if let existing, existing.reason != "ProgressDeadlineExceeded",
+      existing.reason != "NewReplicaSetAvailable"
     {
-      let since = known.lastUpdateTime?.unixSeconds ?? 0
-      let left = since +| Int64(deadline) -| look.now.unixSeconds
-      if left < 0 {
+      let since = existing.lastUpdateTime?.unixSeconds ?? 0
+      let secondsLeft = since +| Int64(deadline) -| context.now.unixSeconds
+      if secondsLeft < 0 {
         setProgress(
-          &status, "ProgressDeadlineExceeded", "\(set) has timed out progressing.", look.now,
+          &status, "ProgressDeadlineExceeded", "\(subject) has timed out progressing.", context.now,
           isProgressing: "False")
-        look.note(
+        context.note(
           "The rollout made no progress for \(deadline) seconds", "滚动更新 \(deadline) 秒没有进展",
-          behind: look.cache.managed(Pod.self, by: rollout.new?.uid ?? "").last { !$0.isReady })
+          behind: context.cache.managed(Pod.self, by: rollout.new?.uid ?? "").last { !$0.isReady })
       } else {
-        look.again(after: .seconds(left +| 1))
+        context.again(after: .seconds(secondsLeft +| 1))
       }
     }
   }
@@ -112,44 +114,48 @@ extension DeploymentController {
       && status.observedGeneration >= rollout.deployment.metadata.generation
   }
 
-  private func hasMoved(_ new: DeploymentStatus, _ old: DeploymentStatus) -> Bool {
+  private func hasProgressed(_ new: DeploymentStatus, _ old: DeploymentStatus) -> Bool {
     new.updatedReplicas > old.updatedReplicas
       || new.replicas -| new.updatedReplicas < old.replicas -| old.updatedReplicas
       || new.readyReplicas > old.readyReplicas || new.availableReplicas > old.availableReplicas
       || old.condition("Progressing") == nil
   }
 
-  /// Says in the status that the rollout waits, or goes on.
-  func updatePauseCondition(_ rollout: inout Rollout, _ look: inout Reconciliation) {
+  /// Updates the Progressing condition when the Deployment is paused or resumed.
+  func updatePauseCondition(_ rollout: inout Rollout, _ context: inout Reconciliation) {
     let deployment = rollout.deployment
     guard deployment.spec.progressDeadlineSeconds != nil else { return }
-    let known = deployment.status.condition("Progressing")
-    if known?.reason == "ProgressDeadlineExceeded" { return }
-    let isPausedCondition = known?.reason == "DeploymentPaused"
+    let existing = deployment.status.condition("Progressing")
+    if existing?.reason == "ProgressDeadlineExceeded" { return }
+    let isPausedCondition = existing?.reason == "DeploymentPaused"
     var status = deployment.status
     if deployment.spec.paused, !isPausedCondition {
       setProgress(
-        &status, "DeploymentPaused", "Deployment is paused", look.now, isProgressing: "Unknown")
+        &status, "DeploymentPaused", "Deployment is paused", context.now, isProgressing: "Unknown")
     } else if !deployment.spec.paused, isPausedCondition {
       setProgress(
-        &status, "DeploymentResumed", "Deployment is resumed", look.now, isProgressing: "Unknown")
+        &status, "DeploymentResumed", "Deployment is resumed", context.now, isProgressing: "Unknown"
+      )
     } else {
       return
     }
     var body = deployment.body
     body.status = status
     rollout.deployment = Object(deployment.metadata, body)
-    look.update(rollout.deployment, subresource: "status")
+    context.update(rollout.deployment, subresource: "status")
   }
 }
 
 extension DeploymentStatus {
-  /// Sets a condition; the time of transition moves only when the status does.
+  /// Sets a condition, unless its status and reason are unchanged. `lastTransitionTime` changes
+  /// only with the status.
   mutating func set(
     _ type: String, _ status: String, _ reason: String, _ message: String, _ now: Instant
   ) {
-    let known = conditions.firstIndex { $0.type == type }
-    if let known, conditions[known].status == status, conditions[known].reason == reason { return }
+    let existing = conditions.firstIndex { $0.type == type }
+    if let existing, conditions[existing].status == status, conditions[existing].reason == reason {
+      return
+    }
     var condition = WorkloadCondition()
     condition.type = type
     condition.status = status
@@ -157,20 +163,20 @@ extension DeploymentStatus {
     condition.message = message
     condition.lastUpdateTime = Time(now)
     condition.lastTransitionTime = Time(now)
-    if let known {
-      if conditions[known].status == status {
-        condition.lastTransitionTime = conditions[known].lastTransitionTime
+    if let existing {
+      if conditions[existing].status == status {
+        condition.lastTransitionTime = conditions[existing].lastTransitionTime
       }
-      // As `SetDeploymentCondition` does: the newest stands last.
-      conditions.remove(at: known)
+      // An updated condition moves to the end, as in `SetDeploymentCondition`.
+      conditions.remove(at: existing)
     }
     conditions.append(condition)
   }
 
+  /// Refreshes a condition's `lastUpdateTime` and moves the condition to the end.
   mutating func touch(_ type: String, _ now: Instant) {
-    guard let place = conditions.firstIndex(where: { $0.type == type }) else { return }
-    // It is taken out and put back, and so stands last.
-    var condition = conditions.remove(at: place)
+    guard let index = conditions.firstIndex(where: { $0.type == type }) else { return }
+    var condition = conditions.remove(at: index)
     condition.lastUpdateTime = Time(now)
     conditions.append(condition)
   }

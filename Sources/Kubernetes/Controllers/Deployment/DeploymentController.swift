@@ -2,16 +2,17 @@ import Resources
 import Simulation
 import Tree
 
-/// Rolls ReplicaSets over as each Deployment's template changes (`pkg/controller/deployment`).
+/// Creates and scales ReplicaSets to roll out each Deployment's pod template
+/// (`pkg/controller/deployment`).
 package struct DeploymentController: Sendable {
   package init() {}
 
   /// A Deployment with its ReplicaSets as the cache shows them.
   struct Rollout {
     var deployment: Object<Deployment>
-    /// Of the current template; nil until it is made.
+    /// The ReplicaSet with the current template; nil until it is created.
     var new: Object<ReplicaSet>?
-    /// All others, oldest first.
+    /// The other ReplicaSets, oldest first.
     var old: [Object<ReplicaSet>]
 
     var all: [Object<ReplicaSet>] { old + (new.map { [$0] } ?? []) }
@@ -19,38 +20,38 @@ package struct DeploymentController: Sendable {
     var isRolling: Bool { deployment.spec.strategy.type == "RollingUpdate" }
   }
 
-  func reconcile(_ look: inout Reconciliation) {
-    guard let deployment = look.cache.get(Deployment.self, look.key) else { return }
-    if claimReplicaSets(of: deployment, &look) { return }
-    var rollout = rollout(of: deployment, look.cache)
-    if deployment.metadata.isBeingDeleted { return writeStatus(rollout, &look) }
-    look.holds?.count(rollout, limit: limits(rollout).effectiveUnavailable, look.cache)
-    updatePauseCondition(&rollout, &look)
-    if deployment.spec.paused { return pause(rollout, &look) }
-    if isScaling(rollout) { return scale(rollout, &look) }
+  func reconcile(_ context: inout Reconciliation) {
+    guard let deployment = context.cache.get(Deployment.self, context.key) else { return }
+    if claimReplicaSets(of: deployment, &context) { return }
+    var rollout = rollout(of: deployment, context.cache)
+    if deployment.metadata.isBeingDeleted { return writeStatus(rollout, &context) }
+    context.holds?.count(rollout, limit: limits(rollout).effectiveUnavailable, context.cache)
+    updatePauseCondition(&rollout, &context)
+    if deployment.spec.paused { return pause(rollout, &context) }
+    if isScaling(rollout) { return scale(rollout, &context) }
     switch deployment.spec.strategy.type {
-    case "Recreate": recreate(rollout, &look)
-    default: roll(rollout, &look)
+    case "Recreate": recreate(rollout, &context)
+    default: roll(rollout, &context)
     }
   }
 
   // MARK: ReplicaSets
 
   /// Adopts and releases ReplicaSets by their labels. Returns true if any changes its owner.
-  private func claimReplicaSets(of deployment: Object<Deployment>, _ look: inout Reconciliation)
+  private func claimReplicaSets(of deployment: Object<Deployment>, _ context: inout Reconciliation)
     -> Bool
   {
     guard !deployment.metadata.isBeingDeleted, let selector = deployment.spec.selector?.requirements
     else { return false }
-    for record in look.cache.table(Catalog.replicaSets).sorted(namespace: deployment.namespace) {
+    for record in context.cache.table(Catalog.replicaSets).sorted(namespace: deployment.namespace) {
       let owner: String? = record.controllerUID
       if owner == nil, !record.metadata.isBeingDeleted, selector.matches(record.metadata.labels) {
-        look.adopt(record, kind: Catalog.replicaSets, by: deployment)
+        context.adopt(record, kind: Catalog.replicaSets, by: deployment)
       } else if owner == deployment.uid, !selector.matches(record.metadata.labels) {
-        look.release(record, kind: Catalog.replicaSets, from: deployment)
+        context.release(record, kind: Catalog.replicaSets, from: deployment)
       }
     }
-    return !look.requests.isEmpty
+    return !context.requests.isEmpty
   }
 
   private func rollout(of deployment: Object<Deployment>, _ cache: ClusterCache) -> Rollout {
@@ -64,9 +65,10 @@ package struct DeploymentController: Sendable {
       deployment: deployment, new: new, old: sets.filter { $0.uid != new?.uid })
   }
 
-  /// The ReplicaSet of the current template, made or brought up to date; nil when a write is under way.
+  /// Returns the ReplicaSet with the current template. If it first has to be updated or created,
+  /// this requests the write and returns nil. It is created only if `create` is true.
   func newReplicaSet(
-    _ rollout: Rollout, _ look: inout Reconciliation, create: Bool
+    _ rollout: Rollout, _ context: inout Reconciliation, create: Bool
   ) -> Object<ReplicaSet>? {
     let deployment = rollout.deployment
     let revision = (rollout.old.map(\.revision).max() ?? 0) +| 1
@@ -77,27 +79,27 @@ package struct DeploymentController: Sendable {
       var body = new.body
       body.spec.minReadySeconds = deployment.spec.minReadySeconds
       if metadata != new.metadata || body != new.body {
-        look.update(Object(metadata, body))
+        context.update(Object(metadata, body))
         return nil
       }
-      if deployment.revision != new.revision { writeRevision(new.revision, rollout, &look) }
+      if deployment.revision != new.revision { writeRevision(new.revision, rollout, &context) }
       return new
     }
     guard create else { return nil }
-    makeReplicaSet(rollout, revision, &look)
+    makeReplicaSet(rollout, revision, &context)
     return nil
   }
 
   private func makeReplicaSet(
-    _ rollout: Rollout, _ revision: Int64, _ look: inout Reconciliation
+    _ rollout: Rollout, _ revision: Int64, _ context: inout Reconciliation
   ) {
     let deployment = rollout.deployment
     let hash = TemplateHash.text(
       deployment.spec.template, collisions: deployment.status.collisionCount)
-    if collides(hash, of: deployment, look.cache) {
+    if collides(hash, of: deployment, context.cache) {
       var status: DeploymentStatus = deployment.status
       status.collisionCount = (status.collisionCount ?? 0) +| 1
-      return look.updateStatus(of: deployment, \.status, to: status)
+      return context.updateStatus(of: deployment, \.status, to: status)
     }
     var set = ReplicaSet()
     set.spec.template = deployment.spec.template
@@ -115,16 +117,17 @@ package struct DeploymentController: Sendable {
     copyAnnotations(from: deployment.metadata, to: &metadata)
     setRevision(revision, &metadata)
     setReplicaAnnotations(rollout, &metadata)
-    look.create(Object(metadata, set))
-    look.because(reasonForNewSet(rollout))
-    if replicas > 0 { announceScale(deployment, metadata.name, from: 0, to: replicas, &look) }
-    var owned = deployment.metadata
-    setRevision(revision, &owned)
-    look.update(Object(owned, deployment.body))
+    context.create(Object(metadata, set))
+    context.because(reasonForNewSet(rollout))
+    if replicas > 0 { announceScale(deployment, metadata.name, from: 0, to: replicas, &context) }
+    var deploymentMetadata = deployment.metadata
+    setRevision(revision, &deploymentMetadata)
+    context.update(Object(deploymentMetadata, deployment.body))
   }
 
-  /// True if another ReplicaSet has the name that a hash gives, as after an edit of its template or labels. That of a
-  /// deleted Deployment with the same name does not count, because the garbage collector is about to remove it.
+  /// True if another ReplicaSet already has the name for this hash, as after an edit to its
+  /// template or labels. A ReplicaSet left by a deleted Deployment of the same name does not count,
+  /// because the garbage collector is about to remove it.
   private func collides(_ hash: String, of deployment: Object<Deployment>, _ cache: ClusterCache)
     -> Bool
   {
@@ -134,7 +137,7 @@ package struct DeploymentController: Sendable {
     return owner.name != deployment.name || owner.uid == deployment.uid
   }
 
-  /// How many replicas the new set shall have now (`NewRSNewReplicas`).
+  /// The size that the new ReplicaSet should have now (`NewRSNewReplicas`).
   func newReplicas(_ rollout: Rollout, _ new: Object<ReplicaSet>?) -> Int32 {
     let total: Int32 = rollout.all.reduce(0) { $0 +| ($1.spec.replicas ?? 0) }
     return limits(rollout).newReplicaSetSize(
@@ -147,7 +150,8 @@ package struct DeploymentController: Sendable {
 
   /// Sets a ReplicaSet's size, with an event when it changes.
   func scale(
-    _ set: Object<ReplicaSet>, to replicas: Int32, _ rollout: Rollout, _ look: inout Reconciliation
+    _ set: Object<ReplicaSet>, to replicas: Int32, _ rollout: Rollout,
+    _ context: inout Reconciliation
   ) {
     let before = set.spec.replicas ?? 0
     var metadata = set.metadata
@@ -155,22 +159,22 @@ package struct DeploymentController: Sendable {
     guard before != replicas || metadata != set.metadata else { return }
     var body = set.body
     body.spec.replicas = replicas
-    look.update(Object(metadata, body))
+    context.update(Object(metadata, body))
     if before != replicas {
-      look.because(reason(forScaling: set, rollout))
-      announceScale(rollout.deployment, set.name, from: before, to: replicas, &look)
+      context.because(reason(forScaling: set, rollout))
+      announceScale(rollout.deployment, set.name, from: before, to: replicas, &context)
     }
   }
 
   private func announceScale(
     _ deployment: Object<Deployment>, _ set: String, from: Int32, to: Int32,
-    _ look: inout Reconciliation
+    _ context: inout Reconciliation
   ) {
     let direction = to > from ? "up" : "down"
-    look.promise(
+    context.promise(
       deployment, "ScalingReplicaSet",
       "Scaled \(direction) replica set \(set) from \(from) to \(to)")
-    look.noteAction(
+    context.noteAction(
       "\(deployment.name) scales \(set) \(direction) from \(from) to \(to).",
       "\(deployment.name) 将 \(set) 从 \(from) 个副本调整为 \(to) 个。")
   }

@@ -3,7 +3,9 @@ import Messages
 import Resources
 import Simulation
 
+// Reasons for HorizontalPodAutoscalers and PodDisruptionBudgets.
 extension Holds {
+  /// Explains an autoscaler whose `scaleTargetRef` does not resolve.
   mutating func lacksTarget(
     _ name: String, _ failure: AutoscalerController.Target.Failure, _ cache: ClusterCache
   ) {
@@ -22,6 +24,7 @@ extension Holds {
         for: record.title, .init(record), field: "scaleTargetRef.name"))
   }
 
+  /// Explains why an autoscaler cannot compute a replica count from a metric.
   mutating func lacksMetrics(
     _ failure: ReplicaCalculator.Failure, _ target: any Record, _ cache: ClusterCache
   ) {
@@ -76,39 +79,41 @@ extension Holds {
     }
   }
 
-  /// What an autoscaler does with the number of replicas that its metrics ask for.
+  /// Explains how an autoscaler limits `desired`, the replica count that its metrics call for.
   mutating func size(
-    _ wanted: Int32, _ spec: AutoscalerSpec, _ status: AutoscalerStatus, _ now: Instant
+    _ desired: Int32, _ spec: AutoscalerSpec, _ status: AutoscalerStatus, _ now: Instant
   ) {
-    let least = spec.minReplicas ?? 1
-    let most = spec.maxReplicas
+    let minReplicas = spec.minReplicas ?? 1
+    let maxReplicas = spec.maxReplicas
     let current = status.currentReplicas
-    let isDone: Bool = min(max(wanted, least), most) == current
-    var end: Text =
+    let isDone: Bool = min(max(desired, minReplicas), maxReplicas) == current
+    var limitClause: Text =
       isDone
       ? Text(
-        "minReplicas is \(least) and maxReplicas is \(most)",
-        "minReplicas 为 \(least)，maxReplicas 为 \(most)")
+        "minReplicas is \(minReplicas) and maxReplicas is \(maxReplicas)",
+        "minReplicas 为 \(minReplicas)，maxReplicas 为 \(maxReplicas)")
       : Text(
         "its stabilization window (5 minutes to scale down, by default) and policies set the pace",
         "速度取决于稳定窗口（缩容默认 5 分钟）和扩缩策略")
-    if wanted == current {
-      end = Text(
-        end.english
+    if desired == current {
+      limitClause = Text(
+        limitClause.english
           + ", and the count is rounded up and ignores usage within 10% of the target (the tolerance)",
-        end.chinese + "；副本数向上取整，用量与目标相差不超过 10%（容差）时不调整")
+        limitClause.chinese + "；副本数向上取整，用量与目标相差不超过 10%（容差）时不调整")
     }
-    let use: String = record.cells(now).dropFirst(2).first ?? ""
+    let targetsColumn: String = record.cells(now).dropFirst(2).first ?? ""
     add(
       Reason(
         .init(record), .applies(.field("spec.metrics")),
         Text(
-          "\(record.title) has \(current) \(current == 1 ? "replica" : "replicas"), and its metrics (\(use)) ask for \(wanted); \(end.english)",
-          "\(record.title) 现有 \(current) 个副本，按指标（\(use)）需要 \(wanted) 个；\(end.chinese)"),
+          "\(record.title) has \(current) \(current == 1 ? "replica" : "replicas"), and its metrics (\(targetsColumn)) ask for \(desired); \(limitClause.english)",
+          "\(record.title) 现有 \(current) 个副本，按指标（\(targetsColumn)）需要 \(desired) 个；\(limitClause.chinese)"
+        ),
         severity: isDone ? .remark : .waiting,
         evidence: [.describe(record, shows: "ScalingLimited")]))
   }
 
+  /// Explains a PodDisruptionBudget that selects no pods or allows no evictions.
   mutating func allowance(
     _ budget: Object<PodDisruptionBudget>, _ pods: [Object<Pod>], _ cache: ClusterCache
   ) {
@@ -116,20 +121,22 @@ extension Holds {
     let status = budget.status
     if pods.isEmpty {
       let all: [any Record] = cache.table(Catalog.pods).sorted(namespace: budget.namespace)
-      let miss: Mismatch? = Mismatch.labels(Selector(spec.selector), among: all)?.mismatch
-      let end: Text = miss?.sentence(for: "spec.selector") ?? Text("it protects nothing", "起不到保护作用")
+      let mismatch: Mismatch? = Mismatch.labels(Selector(spec.selector), among: all)?.mismatch
+      let detail: Text =
+        mismatch?.sentence(for: "spec.selector") ?? Text("it protects nothing", "起不到保护作用")
       return add(
         Reason(
           .init(record),
           .mismatch(
-            .selector("spec.selector"), wanted: Selector(spec.selector).text, found: miss?.found),
+            .selector("spec.selector"), wanted: Selector(spec.selector).text, found: mismatch?.found
+          ),
           Text(
-            "\(record.title) selects no pod: " + end.english,
-            "\(record.title) 没有选中任何 Pod：" + end.chinese),
-          severity: miss?.found == nil ? .remark : .fault,
+            "\(record.title) selects no pod: " + detail.english,
+            "\(record.title) 没有选中任何 Pod：" + detail.chinese),
+          severity: mismatch?.found == nil ? .remark : .fault,
           evidence: [
             .describe(budget, shows: Selector(spec.selector).text),
-            .kubectl("get pods --show-labels", in: budget.namespace, shows: miss?.found ?? ""),
+            .kubectl("get pods --show-labels", in: budget.namespace, shows: mismatch?.found ?? ""),
           ]))
     }
     guard status.disruptionsAllowed == 0 else { return }

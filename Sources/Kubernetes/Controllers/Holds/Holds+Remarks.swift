@@ -4,9 +4,10 @@ import Resources
 import Simulation
 import Tree
 
-// What controllers leave alone on purpose.
+// Remarks on what controllers leave unchanged by design.
 extension Holds {
-  /// A ReplicaSet or ReplicationController counts its pods, and never compares them with its template.
+  /// Explains the replicas of a ReplicaSet or ReplicationController. These only count their pods,
+  /// so a pod can keep an outdated template.
   mutating func count(_ pods: [Object<Pod>], of owner: ReplicaManager.Owner) {
     if owner.replicas == 0, let parent = record.metadata.controller, parent.kind == "Deployment" {
       let text = Text(
@@ -48,12 +49,13 @@ extension Holds {
     }
   }
 
-  mutating func keepsClaims(_ scene: StatefulSetController.Scene, _ cache: ClusterCache) {
+  /// Remarks that a StatefulSet retains a claim after a scale-down.
+  mutating func keepsClaims(_ state: StatefulSetController.Scene, _ cache: ClusterCache) {
     guard
-      let claim = NumberedPods.claims(of: scene.set, scene.last +| 1).first(where: {
+      let claim = NumberedPods.claims(of: state.set, state.last +| 1).first(where: {
         cache.table(Catalog.claims)[$0.key] != nil
       }),
-      scene.set.spec.tree["persistentVolumeClaimRetentionPolicy"]?["whenScaled"]?.string != "Delete"
+      state.set.spec.tree["persistentVolumeClaimRetentionPolicy"]?["whenScaled"]?.string != "Delete"
     else { return }
     let text = Text(
       "\(record.title) keeps the claim \(claim.name) after a scale-down (whenScaled: Retain), so that its pod gets the same data if it returns",
@@ -65,9 +67,10 @@ extension Holds {
     )
   }
 
-  mutating func keepsPods(_ scene: JobController.Scene) {
-    guard scene.spec.ttlSecondsAfterFinished == nil, record.metadata.controller == nil,
-      let pod = scene.pods.last
+  /// Remarks that a completed Job keeps its pods.
+  mutating func keepsPods(_ state: JobController.Scene) {
+    guard state.spec.ttlSecondsAfterFinished == nil, record.metadata.controller == nil,
+      let pod = state.pods.last
     else { return }
     let text = Text(
       "\(record.title) is complete; without ttlSecondsAfterFinished, its pods and their logs stay until it is deleted",
@@ -78,6 +81,7 @@ extension Holds {
         evidence: [.kubectl("get pods", in: record.namespace, shows: pod.name)]))
   }
 
+  /// Remarks that a CronJob deletes the Jobs beyond the history limit in `field`.
   mutating func limitsHistory(_ field: String, to limit: Int32) {
     let text = Text(
       "\(record.title) has \(field): \(limit), so it deletes older Jobs with their pods",

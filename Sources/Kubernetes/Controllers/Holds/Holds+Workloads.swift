@@ -3,10 +3,14 @@ import Messages
 import Resources
 import Simulation
 
+// Reasons why a workload lacks its desired pods or keeps outdated ones.
 extension Holds {
-  /// Compares a workload's pods, oldest first, with the number that it should have.
+  /// Adds a reason if a workload has fewer ready pods than desired, or is waiting.
   ///
-  /// - Parameter wait: the end of the sentence, if a rule of the controller makes it wait.
+  /// - Parameters:
+  ///   - pods: the workload's pods, oldest first.
+  ///   - wait: a clause that ends the sentence, if one of the controller's rules makes it wait.
+  ///   - sets: ReplicaSets that have not created all of their pods, and so block the workload.
   mutating func count(
     _ pods: [Object<Pod>], of desired: Int32, wait: Text? = nil, by sets: [any Record] = []
   ) {
@@ -35,6 +39,7 @@ extension Holds {
       blockedBy: sets + unready.reversed())
   }
 
+  /// Explains a Deployment's rollout. `limit` is `maxUnavailable` as a number of pods.
   mutating func count(_ rollout: DeploymentController.Rollout, limit: Int32, _ cache: ClusterCache)
   {
     let old: [Object<Pod>] = rollout.old.flatMap { cache.managed(Pod.self, by: $0.uid) }
@@ -61,57 +66,62 @@ extension Holds {
         " in its new revision, and keeps old pods until new ones are ready (maxUnavailable comes to \(limit))",
         "（新版本）；新 Pod 就绪之前会保留旧 Pod（maxUnavailable 折合 \(limit) 个）")
     }
-    let short = [rollout.new].compactMap { $0?.spec.replicas ?? 0 > new.count ? $0 : nil }
-    count(old.filter(\.isBeingDeleted) + new, of: rollout.replicas, wait: wait, by: short)
+    let setsMissingPods: [Object<ReplicaSet>] = [rollout.new].compactMap { $0 }
+      .filter { ($0.spec.replicas ?? 0) > new.count }
+    count(old.filter(\.isBeingDeleted) + new, of: rollout.replicas, wait: wait, by: setsMissingPods)
   }
 
-  /// - Parameter pod: the pod that `OrderedReady` waits for.
-  mutating func count(_ scene: StatefulSetController.Scene, waitingFor pod: Object<Pod>?) {
-    let old = scene.pods.filter { scene.isOutdated($0.pod) }
-    if scene.set.spec.updateStrategy.type == "OnDelete" {
-      onDelete(old.map(\.pod))
-    } else if let last = old.last, last.ordinal < scene.first +| scene.partition {
-      let field: String = "partition: \(scene.partition)"
+  /// Explains why a StatefulSet keeps outdated pods or lacks ready ones.
+  ///
+  /// - Parameter pod: the pod that `OrderedReady` is waiting for.
+  mutating func count(_ state: StatefulSetController.Scene, waitingFor pod: Object<Pod>?) {
+    let old = state.pods.filter { state.isOutdated($0.pod) }
+    if state.set.spec.updateStrategy.type == "OnDelete" {
+      explainOnDelete(old.map(\.pod))
+    } else if let last = old.last, last.ordinal < state.first +| state.partition {
+      let field: String = "partition: \(state.partition)"
       add(
         Reason(
           .init(record), .applies(.field("spec.updateStrategy.rollingUpdate.partition")),
           Text(
             "\(record.title) has \(field), so \(last.pod.name) and the pods below it keep the old template",
             "\(record.title) 设置了 \(field)，因此 \(last.pod.name) 及序号更小的 Pod 保持旧模板"),
-          severity: old.count == scene.pods.count ? .fault : .remark,
+          severity: old.count == state.pods.count ? .fault : .remark,
           fix: Text("Lower the partition; 0 updates every pod", "调低 partition；设为 0 会更新所有 Pod"),
           evidence: [.yaml(record, shows: field)]))
-    } else if let pod, scene.isOutdated(pod) {
+    } else if let pod, state.isOutdated(pod) {
       add(
         Reason(
           .init(record),
           .stale(
-            Setting(pod), running: pod.metadata.labels[Revisions.label], source: scene.update.name),
+            Setting(pod), running: pod.metadata.labels[Revisions.label], source: state.update.name),
           Text(
             "\(record.title) has a newer template, but OrderedReady replaces no pod until \(pod.name), which has the old revision, is ready",
             "\(record.title) 已有新模板，但 OrderedReady 要等旧版本的 \(pod.name) 就绪后才会替换 Pod"),
           fix: Text("Run " + pod.command("delete"), "运行 " + pod.command("delete")),
           evidence: [
-            .yaml(record, shows: "updateRevision: " + scene.update.name),
+            .yaml(record, shows: "updateRevision: " + state.update.name),
             .describe(
               pod, shows: Revisions.label + "=" + (pod.metadata.labels[Revisions.label] ?? "")),
           ]))
       stuck = ([pod], reasons.removeLast())
     } else {
       superseded = (
-        old.filter { $0.ordinal >= scene.first +| scene.partition }.map(\.pod),
-        scene.set.spec.template
+        old.filter { $0.ordinal >= state.first +| state.partition }.map(\.pod),
+        state.set.spec.template
       )
     }
     let wait: Text? = pod.map { Text(", and waits for \($0.name)", "，正在等待 \($0.name)") }
-    count(scene.pods.map(\.pod), of: scene.set.spec.replicas ?? 1, wait: wait)
+    count(state.pods.map(\.pod), of: state.set.spec.replicas ?? 1, wait: wait)
   }
 
+  /// Explains a DaemonSet's unready pods and the nodes that have none. `hash` identifies the
+  /// current revision.
   mutating func count(_ set: Object<DaemonSet>, hash: String, _ cache: ClusterCache) {
     let spec = set.spec.template.spec
     let pods = cache.managed(Pod.self, by: set.uid)
     if set.spec.updateStrategy.type == "OnDelete" {
-      onDelete(pods.filter { $0.metadata.labels[Revisions.label] != hash })
+      explainOnDelete(pods.filter { $0.metadata.labels[Revisions.label] != hash })
     }
     let desired = set.status.desiredNumberScheduled
     let covered = Set(pods.map(NodeFit.target))
@@ -119,28 +129,31 @@ extension Holds {
     let nodes = cache.all(Node.self).filter { !covered.contains($0.name) }
     for node in nodes where reasons.count < 8 {
       guard let taint = DaemonPods.obstacles(to: spec, on: node)?.first else { continue }
-      let isUsual: Bool = taint.key.contains("kubernetes.io/") || set.namespace == "kube-system"
-      let former: String = "node-role.kubernetes.io/master"
+      let isExpected: Bool = taint.key.contains("kubernetes.io/") || set.namespace == "kube-system"
+      let legacyKey: String = "node-role.kubernetes.io/master"
       let isOutdated: Bool =
-        taint.key.hasSuffix("/control-plane") && spec.tolerations.contains { $0.key == former }
+        taint.key.hasSuffix("/control-plane") && spec.tolerations.contains { $0.key == legacyKey }
       add(
         Reason(
           .init(record),
           .mismatch(
             .field("spec.template.spec.tolerations"), wanted: taint.text,
-            found: isOutdated ? former : nil),
+            found: isOutdated ? legacyKey : nil),
           Text(
-            "\(record.title) has no pod on \(node.name), whose taint \(taint.text) it does not tolerate\(isOutdated ? "; \(former) is that taint's former key" : "")",
-            "\(record.title) 在 \(node.name) 上没有 Pod，因为不容忍该节点的污点 \(taint.text)\(isOutdated ? "；\(former) 是该污点以前的键" : "")"
-          ), severity: isUsual && desired > 0 && !isOutdated ? .remark : .fault,
+            "\(record.title) has no pod on \(node.name), whose taint \(taint.text) it does not tolerate\(isOutdated ? "; \(legacyKey) is that taint's former key" : "")",
+            "\(record.title) 在 \(node.name) 上没有 Pod，因为不容忍该节点的污点 \(taint.text)\(isOutdated ? "；\(legacyKey) 是该污点以前的键" : "")"
+          ), severity: isExpected && desired > 0 && !isOutdated ? .remark : .fault,
           fix: Text("To run there, tolerate \(taint.key)", "要在该节点运行，请容忍 \(taint.key)"),
           evidence: [
             .describe(node, shows: taint.text), .tolerations(of: spec, in: set, for: taint),
           ]))
     }
-    let others: [any Record] = nodes.filter { DaemonPods.obstacles(to: spec, on: $0) == nil }
-    guard let node = others.last else { return }
-    let found: Mismatch? = Mismatch.labels(Selector(labels: spec.nodeSelector), among: others)?
+    let unselectedNodes: [any Record] = nodes.filter {
+      DaemonPods.obstacles(to: spec, on: $0) == nil
+    }
+    guard let node = unselectedNodes.last else { return }
+    let found: Mismatch? = Mismatch.labels(
+      Selector(labels: spec.nodeSelector), among: unselectedNodes)?
       .mismatch
     add(
       Reason(
@@ -160,7 +173,7 @@ extension Holds {
     if let found { reasons[reasons.count - 1].sentence = found.sentence(for: set.title) }
   }
 
-  private mutating func onDelete(_ old: [Object<Pod>]) {
+  private mutating func explainOnDelete(_ old: [Object<Pod>]) {
     guard let pod = old.last(where: \.isActive) else { return }
     add(
       Reason(
@@ -173,19 +186,23 @@ extension Holds {
     stuck = reasons.last.map { (old, $0) }
   }
 
-  mutating func count(_ scene: JobController.Scene, _ cache: ClusterCache) {
+  /// Explains why a Job has failed or has not completed.
+  mutating func count(_ state: JobController.Scene, _ cache: ClusterCache) {
     let cron: Object<CronJob>? = record.metadata.controller.flatMap {
       cache.get(CronJob.self, ObjectKey(record.namespace, $0.name))
     }
     let source: any Record = cron ?? record
-    let failed: [Object<Pod>] = scene.pods.filter { $0.status.phase == "Failed" }.reversed()
-    if let end = scene.status.condition("FailureTarget")?.reason {
-      guard end == "DeadlineExceeded", let seconds = scene.spec.activeDeadlineSeconds else {
+    let failed: [Object<Pod>] = state.pods.filter { $0.status.phase == "Failed" }.reversed()
+    if let failureReason = state.status.condition("FailureTarget")?.reason {
+      guard failureReason == "DeadlineExceeded", let seconds = state.spec.activeDeadlineSeconds
+      else {
         return add(
           Reason(
             .init(record), .symptom,
-            Text("\(record.title) failed with " + end, "\(record.title) 已失败：" + end),
-            evidence: [.describe(record, shows: end)]), blockedBy: failed)
+            Text(
+              "\(record.title) failed with " + failureReason, "\(record.title) 已失败：" + failureReason
+            ),
+            evidence: [.describe(record, shows: failureReason)]), blockedBy: failed)
       }
       return add(
         Reason(
@@ -194,24 +211,24 @@ extension Holds {
             "\(record.title) failed, because it did not finish within activeDeadlineSeconds: \(seconds)",
             "\(record.title) 已失败，因为未能在 activeDeadlineSeconds（\(seconds) 秒）内完成"),
           evidence: [
-            .describe(record, shows: end),
+            .describe(record, shows: failureReason),
             .yaml(source, shows: "activeDeadlineSeconds: \(seconds)"),
           ]), blockedBy: failed)
     }
-    if scene.status.isFinished { return keepsPods(scene) }
-    if scene.isSuspended { return suspended() }
-    let next = scene.active.filter { !$0.isReady } + (scene.succeeded > 0 ? [] : failed)
-    let done: String = "\(scene.succeeded)/\(scene.spec.completions ?? 1)"
-    parts = next.isEmpty ? Array(scene.active.prefix(1)) : []
+    if state.status.isFinished { return keepsPods(state) }
+    if state.isSuspended { return suspended() }
+    let blockers = state.active.filter { !$0.isReady } + (state.succeeded > 0 ? [] : failed)
+    let done: String = "\(state.succeeded)/\(state.spec.completions ?? 1)"
+    parts = blockers.isEmpty ? Array(state.active.prefix(1)) : []
     add(
       Reason(
         .init(record), .symptom,
         Text(
           "\(record.title) has \(done) completions; a pod counts once all of its containers exit with 0",
           "\(record.title) 已完成 \(done)；Pod 的所有容器都以 0 退出才算完成一次"),
-        severity: next.isEmpty ? .waiting : .fault,
-        evidence: [.describe(record, shows: "\(scene.status.succeeded) Succeeded")]),
-      blockedBy: next)
+        severity: blockers.isEmpty ? .waiting : .fault,
+        evidence: [.describe(record, shows: "\(state.status.succeeded) Succeeded")]),
+      blockedBy: blockers)
   }
 
   mutating func suspended() {
@@ -223,6 +240,8 @@ extension Holds {
         evidence: [.yaml(record, shows: "suspend: true")]))
   }
 
+  /// Explains a CronJob run that is skipped because `job` is active and `concurrencyPolicy` is
+  /// Forbid.
   mutating func forbid(_ cron: Object<CronJob>, _ job: Object<Job>, _ cache: ClusterCache) {
     let isOld: Bool = job.spec.template.spec != cron.spec.jobTemplate.spec.template.spec
     add(
@@ -241,7 +260,7 @@ extension Holds {
     parts = []
   }
 
-  /// The next run, and whether the last one missed its starting deadline.
+  /// Reports a CronJob's next run, and a run that missed its starting deadline.
   mutating func plan(_ cron: Object<CronJob>, _ schedule: CronSchedule, now: Int64) {
     let last: Time? = cron.status.lastScheduleTime ?? cron.metadata.creationTimestamp
     if let limit = cron.spec.startingDeadlineSeconds,
@@ -257,7 +276,7 @@ extension Holds {
           evidence: [.yaml(record, shows: field)]))
     }
     let next: String? = schedule.next(after: now).flatMap { Time(unixSeconds: $0).tree.string }
-    let plan: String = "\"\(cron.spec.schedule)\" (\(cron.spec.timeZone ?? "UTC"))"
+    let scheduleText: String = "\"\(cron.spec.schedule)\" (\(cron.spec.timeZone ?? "UTC"))"
     add(
       Reason(
         .init(record),
@@ -265,20 +284,22 @@ extension Holds {
           ? .invalid(.field("spec.schedule"), value: cron.spec.schedule)
           : .applies(.field("spec.schedule")),
         Text(
-          "\(record.title) has the schedule \(plan), which is \(next.map { "next due at " + $0 } ?? "never due")",
-          "\(record.title) 的 schedule 是 \(plan)，\(next.map { "下次运行时间为 " + $0 } ?? "永远不会触发")"),
+          "\(record.title) has the schedule \(scheduleText), which is \(next.map { "next due at " + $0 } ?? "never due")",
+          "\(record.title) 的 schedule 是 \(scheduleText)，\(next.map { "下次运行时间为 " + $0 } ?? "永远不会触发")"
+        ),
         severity: next == nil ? .fault : .remark,
         evidence: [.describe(cron, shows: cron.spec.schedule)]))
   }
 }
 
 extension Reconciliation {
-  /// Notes a failure, with the status of the pod behind it as `kubectl get pods` shows it.
+  /// Adds a note about a failure, ending with the STATUS that `kubectl get pods` shows for the pod
+  /// that caused it. The texts must have no final period.
   mutating func note(_ english: String, _ chinese: String, behind pod: Object<Pod>?) {
     let name = pod?.name ?? ""
-    let state = pod?.cells(now).dropFirst(2).first
+    let podStatus = pod?.cells(now).dropFirst(2).first
     note(
-      english + (state.map { ", while \(name) is \($0)." } ?? "."),
-      chinese + (state.map { "，此时 \(name) 的状态是 \($0)。" } ?? "。"))
+      english + (podStatus.map { ", while \(name) is \($0)." } ?? "."),
+      chinese + (podStatus.map { "，此时 \(name) 的状态是 \($0)。" } ?? "。"))
   }
 }

@@ -3,22 +3,33 @@ import Messages
 import Resources
 import Simulation
 
-/// What a reconciler declines to do, and why. Only a dry run collects it, so other reconciles build no text.
+/// The reasons why a controller is holding back from bringing one object to its desired state, for
+/// the `why` command.
+///
+/// Reasons are computed on demand. `ControllerManager.holds(of:_:at:)` repeats the object's
+/// reconcile as a dry run, which changes none of the manager's state and sends no requests, so the
+/// explanation reflects the current state. Only a dry run has a `Holds`, so ordinary reconciles
+/// build no text.
 package struct Holds: Sendable {
+  /// The object to explain.
   let record: any Record
   package var reasons: [Reason] = []
-  /// The pods that keep an outdated template, and so its faults, because of a hold.
+  /// Pods that keep an outdated template, and therefore its faults, with the reason why the
+  /// controller does not replace them.
   package var stuck: (pods: [Object<Pod>], reason: Reason)?
-  /// The dependents of an old template that the controller will replace by itself, and the new template.
+  /// Dependents with an old template that the controller will replace by itself, and the new
+  /// template.
   package var superseded: (records: [any Record], template: PodTemplate)?
-  /// Dependents whose faults are the object's too, even when it has its desired state.
+  /// Dependents whose faults are reported for the object, even if it is in its desired state.
   package var parts: [any Record] = []
   /// A workload's pods, if they are all ready.
   package var settled: [Object<Pod>] = []
+  /// The requests that the reconcile would have sent.
   package var requests: [Request] = []
 
   package init(_ record: any Record) { self.record = record }
 
+  /// Adds a reason, with at most eight of the objects that block it.
   package mutating func add(_ reason: Reason, blockedBy blockers: [any Record] = []) {
     reasons.append(reason.blocked(by: blockers.prefix(8).map { .init($0) }))
   }
@@ -32,7 +43,11 @@ extension ControllerManager {
     Catalog.autoscalers: .autoscaler, Catalog.disruptionBudgets: .disruption,
   ]
 
-  /// Reconciles an object on a copy of the manager, and says what each of its finalizers waits for.
+  /// Explains an object by reconciling it on a copy of the manager. For an object that is being
+  /// deleted, also reports what each finalizer is waiting for.
+  ///
+  /// The dry run is skipped if the controller is disabled or has not seen the object's current
+  /// generation.
   package func holds(of record: any Record, _ metrics: MetricsAnswer, at now: Instant) -> Holds {
     var holds = Holds(record)
     for name in record.isBeingDeleted ? record.metadata.finalizers : [] { explain(name, &holds) }
@@ -41,12 +56,12 @@ extension ControllerManager {
       cache.table(kind)[key]?.metadata.generation == record.metadata.generation
     else { return holds }
     var copy = self
-    var look = Reconciliation(name, key, cache, now)
+    var context = Reconciliation(name, key, cache, now)
     copy.metrics = metrics
-    look.holds = holds
-    copy.reconcile(&look)
-    holds = look.holds ?? holds
-    holds.requests = look.requests
+    context.holds = holds
+    copy.reconcile(&context)
+    holds = context.holds ?? holds
+    holds.requests = context.requests
     return holds
   }
 

@@ -3,44 +3,46 @@ import Resources
 import Simulation
 import Tree
 
-// The sizes that the measures of an autoscaler ask for.
+// Computes the replica count that an autoscaler's metrics call for.
 extension AutoscalerController {
-  /// The most that any measure asks for, and which one that is; nil where that cannot be told.
+  /// Returns the highest replica count that any metric proposes, with that metric's description.
+  /// Returns nil if there is no proposal, or if a metric failed and the others would scale down.
   static func measure(
     _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, _ metrics: MetricsAnswer,
-    _ status: inout AutoscalerStatus, _ look: inout Reconciliation
+    _ status: inout AutoscalerStatus, _ context: inout Reconciliation
   ) -> (replicas: Int32, name: String)? {
-    let now = Time(look.now)
+    let now = Time(context.now)
     var best: (replicas: Int32, name: String)?
     var problems: [String] = []
     var current: [Value] = []
     for spec in scaler.spec.metrics {
       do throws(ReplicaCalculator.Failure) {
-        let found = try proposal(spec, target, metrics, look)
+        let found = try proposal(spec, target, metrics, context)
         current.append(found.status)
         if found.replicas > best?.replicas ?? -1 { best = (found.replicas, found.name) }
       } catch {
-        look.holds?.lacksMetrics(error, target.record, look.cache)
+        context.holds?.lacksMetrics(error, target.record, context.cache)
         let reason = "FailedGet\(spec.type)Metric"
-        look.event(scaler, reason, error.message, isWarning: true)
+        context.event(scaler, reason, error.message, isWarning: true)
         if problems.isEmpty {
           status.set(
             "ScalingActive", "False", reason,
             "the HPA was unable to compute the replica count: \(error.message)", at: now)
         }
-        let kind =
-          spec.type == "Resource"
-          ? "\(spec.resource["name"]?.string ?? "") resource metric value"
-          : spec.type == "ContainerResource"
-            ? "\(spec.containerResource["container"]?.string ?? "") container metric value"
-            : spec.type.lowercased() + " metric value"
+        let kind: String =
+          switch spec.type {
+          case "Resource": "\(spec.resource["name"]?.string ?? "") resource metric value"
+          case "ContainerResource":
+            "\(spec.containerResource["container"]?.string ?? "") container metric value"
+          default: spec.type.lowercased() + " metric value"
+          }
         problems.append("failed to get \(kind): \(error.message)")
         current.append(["type": ""])
       }
     }
-    let isLess = (best?.replicas ?? 0) < target.replicas
-    if let first = problems.first, best == nil || isLess {
-      look.event(
+    let wouldScaleDown = (best?.replicas ?? 0) < target.replicas
+    if let first = problems.first, best == nil || wouldScaleDown {
+      context.event(
         scaler, "FailedComputeMetricsReplicas",
         "invalid metrics (\(problems.count) invalid out of \(scaler.spec.metrics.count)), first error is: \(first)",
         isWarning: true)
@@ -55,8 +57,10 @@ extension AutoscalerController {
     return best
   }
 
+  /// Evaluates one metric. Returns its replica count, its description for messages, and its entry
+  /// in `status.currentMetrics`.
   private static func proposal(
-    _ spec: MetricSpec, _ target: Target, _ metrics: MetricsAnswer, _ look: Reconciliation
+    _ spec: MetricSpec, _ target: Target, _ metrics: MetricsAnswer, _ context: Reconciliation
   ) throws(ReplicaCalculator.Failure) -> (replicas: Int32, name: String, status: Value) {
     guard spec.type == "Resource" || spec.type == "ContainerResource" else {
       throw .init(
@@ -68,8 +72,8 @@ extension AutoscalerController {
     let source = spec.type == "Resource" ? spec.resource : spec.containerResource
     let container = source["container"]?.string
     let resource = source["name"]?.string ?? "cpu"
-    let goal = source["target"]
-    let average = goal?["averageValue"].flatMap { try? Quantity(decoding: $0) }
+    let metricTarget = source["target"]
+    let average = metricTarget?["averageValue"].flatMap { try? Quantity(decoding: $0) }
     let kind = average == nil ? "utilization" : "usage"
     guard case .pods(let entries) = metrics else {
       throw .init(
@@ -78,17 +82,18 @@ extension AutoscalerController {
         lack: .server("metrics-server", group: "metrics.k8s.io"))
     }
     let calculator = ReplicaCalculator(
-      resource: resource, pods: target.pods(look.cache), metrics: entries, current: target.replicas,
-      now: look.now, container: container)
+      resource: resource, pods: target.pods(context.cache), metrics: entries,
+      current: target.replicas,
+      now: context.now, container: container)
     do throws(ReplicaCalculator.Failure) {
       let found: ReplicaCalculator.Proposal
       if let average {
         found = try calculator.proposal(average: average.clampedMilliValue)
       } else {
-        found = try calculator.proposal(utilization: goal?["averageUtilization"]?.int ?? 80)
+        found = try calculator.proposal(utilization: metricTarget?["averageUtilization"]?.int ?? 80)
       }
       var current: Value = ["averageValue": .string(Quantity(milli: found.average).text)]
-      if let share = found.utilization { current["averageUtilization"] = .int(share) }
+      if let utilization = found.utilization { current["averageUtilization"] = .int(utilization) }
       var measured: Value = ["name": .string(resource), "current": current]
       if let container { measured["container"] = .string(container) }
       var status: Value = ["type": .string(spec.type)]

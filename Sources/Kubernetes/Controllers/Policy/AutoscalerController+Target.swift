@@ -54,7 +54,8 @@ extension AutoscalerController {
     private static let noScale = Failure(
       message: "the server could not find the requested resource")
 
-    /// Looks a kind up as the discovery REST mapper does: the version is ignored, and the kind may be in lowercase.
+    /// Looks a kind up as the discovery REST mapper does: the version is ignored, and the kind may
+    /// be in lowercase.
     private static func kind(of reference: ScaleTarget, _ cache: ClusterCache) throws(Failure)
       -> Int
     {
@@ -63,9 +64,9 @@ extension AutoscalerController {
       guard parts.count <= 2 else {
         throw Failure(message: "unexpected GroupVersion string: " + reference.apiVersion)
       }
-      let wanted: String = parts.count == 2 ? String(parts[0]) : ""
+      let referenceGroup: String = parts.count == 2 ? String(parts[0]) : ""
       func matches(_ group: String, _ kind: String) -> Bool {
-        group == wanted && [kind, kind.lowercased()].contains(reference.kind)
+        group == referenceGroup && [kind, kind.lowercased()].contains(reference.kind)
       }
       if let index = Catalog.builtIn.firstIndex(where: {
         matches($0.resource.group, $0.resource.kind)
@@ -78,7 +79,7 @@ extension AutoscalerController {
       }
       if isCustom { throw noScale }
       throw Failure(
-        message: "no matches for kind \(quoted(reference.kind)) in group \(quoted(wanted))")
+        message: "no matches for kind \(quoted(reference.kind)) in group \(quoted(referenceGroup))")
     }
   }
 }

@@ -4,57 +4,58 @@ import Resources
 import Simulation
 import Tree
 
-/// Looks at each autoscaler every 15 seconds and sets the size that its measures ask for (`pkg/controller/podautoscaler`).
+/// The HorizontalPodAutoscaler controller (`pkg/controller/podautoscaler`). Every `syncPeriod`, it
+/// scales each target to the replica count that its metrics call for.
 struct AutoscalerController: Sendable {
   /// The recent recommendations and scaling actions of each autoscaler.
-  private var paces: [ObjectKey: ScalePace] = [:]
-  /// By namespace and name: the selector of each autoscaler that has read metrics.
+  private var histories: [ObjectKey: ScalePace] = [:]
+  /// The name and pod selector of each autoscaler that has read metrics, by namespace.
   private var selectors: [String: [(name: String, selector: Selector)]] = [:]
   /// `--horizontal-pod-autoscaler-sync-period`.
   var syncPeriod: Milliseconds = .seconds(15)
   /// `--horizontal-pod-autoscaler-downscale-stabilization`, in seconds.
   var downscaleWindow: Int64 = 300
 
-  mutating func reconcile(_ metrics: MetricsAnswer, _ look: inout Reconciliation) {
-    guard let scaler = look.cache.get(HorizontalPodAutoscaler.self, look.key) else {
-      paces[look.key] = nil
-      return forget(look.key)
+  mutating func reconcile(_ metrics: MetricsAnswer, _ context: inout Reconciliation) {
+    guard let scaler = context.cache.get(HorizontalPodAutoscaler.self, context.key) else {
+      histories[context.key] = nil
+      return forget(context.key)
     }
-    look.again(after: syncPeriod)
-    let now = Time(look.now)
+    context.again(after: syncPeriod)
+    let now = Time(context.now)
     var status = scaler.status
     status.observedGeneration = scaler.metadata.generation == 0 ? nil : scaler.metadata.generation
     let target: Target
-    do throws(Target.Failure) { target = try Target(of: scaler, look.cache) } catch {
-      look.holds?.lacksTarget(scaler.spec.scaleTargetRef.name, error, look.cache)
+    do throws(Target.Failure) { target = try Target(of: scaler, context.cache) } catch {
+      context.holds?.lacksTarget(scaler.spec.scaleTargetRef.name, error, context.cache)
       let message: String = error.message
-      look.event(scaler, "FailedGetScale", message, isWarning: true)
+      context.event(scaler, "FailedGetScale", message, isWarning: true)
       status.set(
         "AbleToScale", "False", "FailedGetScale",
         "the HPA controller was unable to get the target's current scale: " + message, at: now)
-      return Self.write(scaler, status, &look)
+      return Self.write(scaler, status, &context)
     }
     status.set(
       "AbleToScale", "True", "SucceededGetScale",
       "the HPA controller was able to get the target's current scale", at: now)
     let current = target.replicas
     status.currentReplicas = current
-    paces[look.key, default: ScalePace()].begin(with: current, at: look.now)
-    decide(scaler, target, metrics, &status, &look)
+    histories[context.key, default: ScalePace()].begin(with: current, at: context.now)
+    decide(scaler, target, metrics, &status, &context)
     if status.lastScaleTime != scaler.status.lastScaleTime {
-      paces[look.key]?.note(change: status.desiredReplicas - current, at: look.now)
+      histories[context.key]?.note(change: status.desiredReplicas - current, at: context.now)
     }
-    Self.write(scaler, status, &look)
+    Self.write(scaler, status, &context)
   }
 
   private mutating func decide(
     _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, _ metrics: MetricsAnswer,
-    _ status: inout AutoscalerStatus, _ look: inout Reconciliation
+    _ status: inout AutoscalerStatus, _ context: inout Reconciliation
   ) {
-    let least = scaler.spec.minReplicas ?? 1
-    let now = Time(look.now)
-    if target.replicas == 0, least != 0 {
-      look.holds?.add(
+    let minReplicas = scaler.spec.minReplicas ?? 1
+    let now = Time(context.now)
+    if target.replicas == 0, minReplicas != 0 {
+      context.holds?.add(
         Reason(
           .init(scaler), .invalid(.field("spec.replicas"), value: "0"),
           Text(
@@ -72,15 +73,16 @@ struct AutoscalerController: Sendable {
     if target.replicas > scaler.spec.maxReplicas {
       return Self.rescale(
         scaler, target, to: scaler.spec.maxReplicas,
-        "Current number of replicas above Spec.MaxReplicas", &status, &look)
+        "Current number of replicas above Spec.MaxReplicas", &status, &context)
     }
-    if target.replicas < least {
+    if target.replicas < minReplicas {
       return Self.rescale(
-        scaler, target, to: least, "Current number of replicas below Spec.MinReplicas", &status,
-        &look)
+        scaler, target, to: minReplicas, "Current number of replicas below Spec.MinReplicas",
+        &status,
+        &context)
     }
-    if let message = conflict(target, look) {
-      look.holds?.add(
+    if let message = conflict(target, context) {
+      context.holds?.add(
         Reason(
           .init(scaler), .taken(.field("spec.scaleTargetRef")),
           Text("\(scaler.title) does not scale: " + message, "\(scaler.title) 不会扩缩容：" + message),
@@ -91,22 +93,23 @@ struct AutoscalerController: Sendable {
               "get hpa", in: scaler.namespace,
               shows: target.record.resource.kind + "/" + target.record.name),
           ]))
-      look.event(scaler, "AmbiguousSelector", message, isWarning: true)
-      look.event(scaler, "FailedComputeMetricsReplicas", message, isWarning: true)
+      context.event(scaler, "AmbiguousSelector", message, isWarning: true)
+      context.event(scaler, "FailedComputeMetricsReplicas", message, isWarning: true)
       status.currentMetrics = []
       return status.set("ScalingActive", "False", "AmbiguousSelector", message, at: now)
     }
-    let measured = Self.measure(scaler, target, metrics, &status, &look)
+    let measured = Self.measure(scaler, target, metrics, &status, &context)
     guard let (wanted, name) = measured else { return }
-    let size = allowed(wanted, scaler, target, &status, look.now)
-    look.holds?.size(wanted, scaler.spec, status, look.now)
+    let size = limitedReplicas(wanted, scaler, target, &status, context.now)
+    context.holds?.size(wanted, scaler.spec, status, context.now)
     guard size != target.replicas else { return status.desiredReplicas = size }
-    // As in horizontal.go, the reason describes this recommendation, even if an earlier one sets the size.
+    // As in horizontal.go, the reason describes this recommendation, even if an earlier one sets
+    // the size.
     let below = wanted < target.replicas ? "All metrics below target" : ""
     let reason = wanted > target.replicas ? name + " above target" : below
-    Self.rescale(scaler, target, to: size, wanted: wanted, reason, &status, &look)
+    Self.rescale(scaler, target, to: size, wanted: wanted, reason, &status, &context)
     guard size > target.replicas, wanted <= target.replicas else { return }
-    look.noteAction(
+    context.noteAction(
       "The current metrics need only \(wanted), but the HPA applies its highest recommendation in the stabilization window.",
       "按当前指标只需要 \(wanted) 个副本，但 HPA 会采用稳定窗口内最高的建议值。")
   }
@@ -118,20 +121,21 @@ struct AutoscalerController: Sendable {
     selectors[key.namespace]?.removeAll { $0.name == key.name }
   }
 
-  /// Records the target's selector, and returns an error if another autoscaler selects any of its pods.
-  private mutating func conflict(_ target: Target, _ look: Reconciliation) -> String? {
+  /// Records the target's selector, and returns an error if another autoscaler selects any of its
+  /// pods.
+  private mutating func conflict(_ target: Target, _ context: Reconciliation) -> String? {
     guard let selector = target.selector else { return nil }
-    forget(look.key)
-    let others = selectors[look.key.namespace] ?? []
-    selectors[look.key.namespace] = others + [(look.key.name, selector)]
+    forget(context.key)
+    let others = selectors[context.key.namespace] ?? []
+    selectors[context.key.namespace] = others + [(context.key.name, selector)]
     if others.isEmpty { return nil }
-    let pods: [Object<Pod>] = target.pods(look.cache)
-    let rivals: [String] = others.filter { other in
+    let pods: [Object<Pod>] = target.pods(context.cache)
+    let conflicting: [String] = others.filter { other in
       pods.contains { other.selector.matches($0.metadata.labels) }
     }.map(\.name)
-    if rivals.isEmpty { return nil }
-    let keys: [String] = (rivals + [look.key.name]).sortedByBytes().map {
-      look.key.namespace + "/" + $0
+    if conflicting.isEmpty { return nil }
+    let keys: [String] = (conflicting + [context.key.name]).sortedByBytes().map {
+      context.key.namespace + "/" + $0
     }
     return
       "pods by selector \(selector.text) are controlled by multiple HPAs: [\(keys.joined(separator: " "))]"
@@ -139,24 +143,30 @@ struct AutoscalerController: Sendable {
 
   // MARK: Bounds
 
-  /// The size that may be taken now: steady over the last minutes, within the bounds, and no faster than is allowed.
-  private mutating func allowed(
+  /// Applies the stabilization windows, the replica bounds and the rate limits to a recommendation,
+  /// and sets the conditions that report them.
+  private mutating func limitedReplicas(
     _ wanted: Int32, _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target,
     _ status: inout AutoscalerStatus, _ instant: Instant
   ) -> Int32 {
     let behavior = scaler.spec.behavior
     let down = behavior?.scaleDown?.stabilizationWindowSeconds.map { Int64($0) } ?? downscaleWindow
-    let found = paces[scaler.key, default: ScalePace()].stabilize(
+    // Without `behavior`, upstream uses the highest recommendation in the downscale window. Passing
+    // `.max` as the current size has that effect.
+    let stabilized = histories[scaler.key, default: ScalePace()].stabilize(
       wanted, current: behavior == nil ? .max : target.replicas,
       up: Int64(behavior?.scaleUp?.stabilizationWindowSeconds ?? 0), down: down, at: instant)
     let now = Time(instant)
-    status.set("AbleToScale", "True", found.finding.reason, found.finding.message, at: now)
-    let bounds = bounds(scaler, target, wanted: found.replicas, instant)
-    let size = min(max(found.replicas, bounds.least), bounds.most)
-    let limit =
-      size > found.replicas ? bounds.below : size < found.replicas ? bounds.above : Self.withinRange
     status.set(
-      "ScalingLimited", size == found.replicas ? "False" : "True", limit.reason, limit.message,
+      "AbleToScale", "True", stabilized.finding.reason, stabilized.finding.message, at: now)
+    let bounds = bounds(scaler, target, wanted: stabilized.replicas, instant)
+    let size = min(max(stabilized.replicas, bounds.lower), bounds.upper)
+    let limit: ScalePace.Finding =
+      if size > stabilized.replicas { bounds.below } else if size < stabilized.replicas {
+        bounds.above
+      } else { Self.withinRange }
+    status.set(
+      "ScalingLimited", size == stabilized.replicas ? "False" : "True", limit.reason, limit.message,
       at: now)
     return size
   }
@@ -164,10 +174,11 @@ struct AutoscalerController: Sendable {
   private static let withinRange = ScalePace.Finding(
     reason: "DesiredWithinRange", message: "the desired count is within the acceptable range")
 
-  /// The least and the most that may be taken now, each with what it is due to.
+  /// The range of replica counts allowed now. `below` and `above` give the ScalingLimited condition
+  /// for a recommendation outside that range.
   private struct Bounds {
-    var least: Int32
-    var most: Int32
+    var lower: Int32
+    var upper: Int32
     var below = ScalePace.Finding(
       reason: "TooFewReplicas",
       message: "the desired replica count is less than the minimum replica count")
@@ -179,24 +190,25 @@ struct AutoscalerController: Sendable {
   private func bounds(
     _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, wanted: Int32, _ now: Instant
   ) -> Bounds {
-    var bounds = Bounds(least: scaler.spec.minReplicas ?? 1, most: scaler.spec.maxReplicas)
-    let pace = paces[scaler.key] ?? ScalePace()
+    var bounds = Bounds(lower: scaler.spec.minReplicas ?? 1, upper: scaler.spec.maxReplicas)
+    let history = histories[scaler.key] ?? ScalePace()
     let current = target.replicas
-    // Without rules of its own an autoscaler doubles at most, and may always go to four.
-    let usual = Int32(clamping: max(2 * Int64(current), 4))
+    // Without scale-up rules, one step may reach twice the current size or four replicas, whichever
+    // is more.
+    let defaultScaleUpLimit = Int32(clamping: max(2 * Int64(current), 4))
     let highest =
-      scaler.spec.behavior?.scaleUp.map { pace.limit($0, current: current, up: true, at: now) }
-      ?? usual
-    if wanted > current || scaler.spec.behavior == nil, highest < bounds.most {
-      bounds.most = highest
+      scaler.spec.behavior?.scaleUp.map { history.limit($0, current: current, up: true, at: now) }
+      ?? defaultScaleUpLimit
+    if wanted > current || scaler.spec.behavior == nil, highest < bounds.upper {
+      bounds.upper = highest
       bounds.above = ScalePace.Finding(
         reason: "ScaleUpLimit",
         message: "the desired replica count is increasing faster than the maximum scale rate")
     }
     if wanted < current, let rules = scaler.spec.behavior?.scaleDown {
-      let lowest = pace.limit(rules, current: current, up: false, at: now)
-      if lowest > bounds.least {
-        bounds.least = lowest
+      let lowest = history.limit(rules, current: current, up: false, at: now)
+      if lowest > bounds.lower {
+        bounds.lower = lowest
         bounds.below = ScalePace.Finding(
           reason: "ScaleDownLimit",
           message: "the desired replica count is decreasing faster than the maximum scale rate")
@@ -205,38 +217,40 @@ struct AutoscalerController: Sendable {
     return bounds
   }
 
+  /// Scales the target to `size`. `wanted` is the metrics' recommendation, or nil if the target was
+  /// outside the replica bounds.
   private static func rescale(
     _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, to size: Int32,
     wanted: Int32? = nil,
-    _ reason: String, _ status: inout AutoscalerStatus, _ look: inout Reconciliation
+    _ reason: String, _ status: inout AutoscalerStatus, _ context: inout Reconciliation
   ) {
-    look.patch(
+    context.patch(
       target.record, kind: target.kind, ["spec": ["replicas": .int(Int64(size))]], type: .merge)
-    look.explain(
-      Rationale(reason: { [status, now = look.now] in
+    context.explain(
+      Rationale(reason: { [status, now = context.now] in
         explanation(scaler, status, size: size, wanted: wanted, now)
       }))
-    look.event(scaler, "SuccessfulRescale", "New size: \(size); reason: \(reason)")
-    look.noteAction(
+    context.event(scaler, "SuccessfulRescale", "New size: \(size); reason: \(reason)")
+    context.noteAction(
       "\(scaler.name) sets \(target.record.name) from \(target.replicas) to \(size).",
       "\(scaler.name) 将 \(target.record.name) 从 \(target.replicas) 个副本调整为 \(size) 个。")
     status.desiredReplicas = size
-    status.lastScaleTime = Time(look.now)
+    status.lastScaleTime = Time(context.now)
     status.set(
       "AbleToScale", "True", "SucceededRescale",
-      "the HPA controller was able to update the target scale to \(size)", at: Time(look.now))
+      "the HPA controller was able to update the target scale to \(size)", at: Time(context.now))
   }
 
   private static func write(
     _ scaler: Object<HorizontalPodAutoscaler>, _ status: AutoscalerStatus,
-    _ look: inout Reconciliation
+    _ context: inout Reconciliation
   ) {
-    look.updateStatus(of: scaler, \.status, to: status)
+    context.updateStatus(of: scaler, \.status, to: status)
   }
 }
 
 extension AutoscalerStatus {
-  /// Sets a condition; the time of transition moves only when the status does.
+  /// Sets a condition. `lastTransitionTime` changes only with the status.
   mutating func set(
     _ type: String, _ status: String, _ reason: String, _ message: String, at time: Time
   ) {
@@ -246,12 +260,12 @@ extension AutoscalerStatus {
     condition.reason = reason
     condition.message = message
     condition.lastTransitionTime = time
-    guard let place = conditions.firstIndex(where: { $0.type == type }) else {
+    guard let index = conditions.firstIndex(where: { $0.type == type }) else {
       return conditions.append(condition)
     }
-    if conditions[place].status == status {
-      condition.lastTransitionTime = conditions[place].lastTransitionTime
+    if conditions[index].status == status {
+      condition.lastTransitionTime = conditions[index].lastTransitionTime
     }
-    conditions[place] = condition
+    conditions[index] = condition
   }
 }

@@ -3,7 +3,8 @@ import Resources
 import Simulation
 import Tree
 
-/// Keeps what is used of each quota (`pkg/controller/resourcequota`): counted once, then object by object.
+/// Maintains each ResourceQuota's `status.used` (`pkg/controller/resourcequota`). Usage is counted
+/// in full when the spec changes, and then updated for each watch event.
 package struct QuotaController: Sendable {
   private struct Tally: Sendable {
     let spec: ResourceQuotaSpec
@@ -11,18 +12,19 @@ package struct QuotaController: Sendable {
   }
 
   private var tallies: [ObjectKey: Tally] = [:]
-  private var quotas: [String: [ObjectKey]] = [:]
+  private var quotasByNamespace: [String: [ObjectKey]] = [:]
 
   package init() {}
 
-  /// Takes in a change and gives back the quotas whose usage it moves.
+  /// Applies an object's change, and returns the quotas whose usage changed.
   mutating func observe(_ old: (any Record)?, _ new: (any Record)?) -> [ObjectKey] {
-    guard !quotas.isEmpty, let record = new ?? old, let keys = quotas[record.namespace],
+    guard !quotasByNamespace.isEmpty, let record = new ?? old,
+      let keys = quotasByNamespace[record.namespace],
       !keys.isEmpty
     else {
       return []
     }
-    var moved: [ObjectKey] = []
+    var changed: [ObjectKey] = []
     for key in keys {
       guard var tally = tallies[key] else { continue }
       let before = tally.usage
@@ -30,9 +32,9 @@ package struct QuotaController: Sendable {
       if let new, QuotaUsage.counts(tally.spec, new) { Self.add(new, &tally, sign: 1) }
       guard tally.usage != before else { continue }
       tallies[key] = tally
-      moved.append(key)
+      changed.append(key)
     }
-    return moved
+    return changed
   }
 
   private static func add(_ record: any Record, _ tally: inout Tally, sign: Int) {
@@ -42,18 +44,18 @@ package struct QuotaController: Sendable {
     }
   }
 
-  mutating func reconcile(_ look: inout Reconciliation) {
-    guard let quota = look.cache.get(ResourceQuota.self, look.key) else {
-      tallies[look.key] = nil
-      quotas[look.key.namespace]?.removeAll { $0 == look.key }
+  mutating func reconcile(_ context: inout Reconciliation) {
+    guard let quota = context.cache.get(ResourceQuota.self, context.key) else {
+      tallies[context.key] = nil
+      quotasByNamespace[context.key.namespace]?.removeAll { $0 == context.key }
       return
     }
-    let usage = usage(of: quota, look.cache)
+    let usage = usage(of: quota, context.cache)
     var status = quota.status
     status.hard = quota.spec.hard
     status.used = NamedValues()
     for name in quota.spec.hard.names { status.used[name] = usage[name] ?? .zero }
-    look.updateStatus(of: quota, \.status, to: status)
+    context.updateStatus(of: quota, \.status, to: status)
   }
 
   private mutating func usage(
@@ -68,8 +70,8 @@ package struct QuotaController: Sendable {
       }
     }
     tallies[quota.key] = tally
-    if quotas[quota.namespace]?.contains(quota.key) != true {
-      quotas[quota.namespace, default: []].append(quota.key)
+    if quotasByNamespace[quota.namespace]?.contains(quota.key) != true {
+      quotasByNamespace[quota.namespace, default: []].append(quota.key)
     }
     return tally.usage
   }

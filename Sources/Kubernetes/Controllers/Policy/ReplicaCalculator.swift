@@ -2,18 +2,21 @@ import Resources
 import Simulation
 import Tree
 
-/// How many replicas a measure asks for (`pkg/controller/podautoscaler/replica_calculator.go`), in whole numbers.
+/// Computes the replica count for one resource metric, in integer arithmetic
+/// (`pkg/controller/podautoscaler/replica_calculator.go`).
 struct ReplicaCalculator {
-  /// The size that a measure asks for, and the use behind it.
+  /// A proposed replica count, with the usage that it is based on.
   struct Proposal: Hashable {
     let replicas: Int32
-    /// Of what was requested, in per cent; nil where the target is an amount.
+    /// Usage as a percentage of requests; nil if the target is an average value.
     var utilization: Int64?
     /// The average usage per pod, in milli-units.
     let average: Int64
   }
 
   struct Failure: Error, Hashable {
+    /// What is missing, for `why`: the server of a metrics API, or a container's request for a
+    /// resource.
     enum Lack: Hashable {
       case server(String, group: String)
       case request(String, container: String)
@@ -23,8 +26,11 @@ struct ReplicaCalculator {
     var lack: Lack?
   }
 
-  /// A pod that has just started may be busy with starting.
-  private static let initialTime = Milliseconds.seconds(300)
+  /// For this long after a pod starts, its CPU usage may reflect startup work
+  /// (`--horizontal-pod-autoscaler-cpu-initialization-period`).
+  private static let cpuInitializationPeriod = Milliseconds.seconds(300)
+  /// An unready pod whose readiness last changed within this time of its start is considered never
+  /// to have been ready.
   private static let readinessDelay = Milliseconds.seconds(30)
 
   let resource: String
@@ -32,73 +38,87 @@ struct ReplicaCalculator {
   let metrics: [Object<PodMetrics>]
   let current: Int32
   let now: Instant
-  /// The one container that counts; nil for the whole pod.
+  /// The container to measure; nil for the whole pod.
   var container: String?
 
   private struct Groups {
-    /// Pods that count, with what they use.
+    /// Pods with usable metrics, and their usage in milli-units.
     var measured: [(pod: Object<Pod>, use: Int64)] = []
     var unready: [Object<Pod>] = []
     var missing: [Object<Pod>] = []
   }
 
-  /// Keeps the use at a share of the requests.
+  /// Proposes a replica count for a target utilization, in percent of requests.
   func proposal(utilization target: Int64) throws(Failure) -> Proposal {
     let groups = try groups()
     var requests: [ObjectKey: Int64] = [:]
     for pod in pods { requests[pod.key] = try request(of: pod) }
-    func share(_ list: [(pod: Object<Pod>, use: Int64)]) throws(Failure) -> Int64 {
-      let wanted = list.reduce(0) { $0 +| (requests[$1.pod.key] ?? 0) }
-      guard wanted > 0 else {
+    func metricValue(_ list: [(pod: Object<Pod>, use: Int64)]) throws(Failure) -> Int64 {
+      let requested = list.reduce(0) { $0 +| (requests[$1.pod.key] ?? 0) }
+      guard requested > 0 else {
         throw Failure(message: "no metrics returned matched known pods")
       }
       let used: Int64 = list.reduce(0) { $0 +| $1.use }
       // The status holds a utilization in 32 bits.
-      return min(used.percent(of: wanted), Int64(Int32.max))
+      return min(used.percent(of: requested), Int64(Int32.max))
     }
-    let now = try share(groups.measured)
+    let utilization = try metricValue(groups.measured)
     let average = groups.measured.reduce(0) { $0 +| $1.use } / Int64(groups.measured.count)
     let replicas = try replicas(
-      groups, now, target,
-      fill: { (requests[$0.key] ?? 0).multiplied(by: max(100, target), dividedBy: 100) }, share)
-    return Proposal(replicas: replicas, utilization: now, average: average)
+      groups, utilization, target,
+      fallbackUsage: { (requests[$0.key] ?? 0).multiplied(by: max(100, target), dividedBy: 100) },
+      metricValue)
+    return Proposal(replicas: replicas, utilization: utilization, average: average)
   }
 
-  /// Keeps the use of a pod at an amount of thousandths.
+  /// Proposes a replica count for a target average usage per pod, in milli-units.
   func proposal(average target: Int64) throws(Failure) -> Proposal {
     let groups = try groups()
-    func share(_ list: [(pod: Object<Pod>, use: Int64)]) throws(Failure) -> Int64 {
+    func metricValue(_ list: [(pod: Object<Pod>, use: Int64)]) throws(Failure) -> Int64 {
       list.reduce(0) { $0 +| $1.use } / Int64(max(1, list.count))
     }
-    let now = try share(groups.measured)
-    let replicas = try replicas(groups, now, target, fill: { _ in target }, share)
-    return Proposal(replicas: replicas, average: now)
+    let average = try metricValue(groups.measured)
+    let replicas = try replicas(
+      groups, average, target, fallbackUsage: { _ in target }, metricValue)
+    return Proposal(replicas: replicas, average: average)
   }
 
+  /// Scales the pod count by the ratio of `value` to `target`, allowing for unready pods and
+  /// missing metrics.
+  ///
+  /// - Parameters:
+  ///   - value: the metric's value over the measured pods.
+  ///   - fallbackUsage: the usage to assume for a pod without metrics when scaling down.
+  ///   - metricValue: computes the metric's value over a list of pods.
   private func replicas(
-    _ groups: Groups, _ now: Int64, _ target: Int64, fill: (Object<Pod>) -> Int64,
-    _ share: ([(pod: Object<Pod>, use: Int64)]) throws(Failure) -> Int64
+    _ groups: Groups, _ value: Int64, _ target: Int64, fallbackUsage: (Object<Pod>) -> Int64,
+    _ metricValue: ([(pod: Object<Pod>, use: Int64)]) throws(Failure) -> Int64
   ) throws(Failure) -> Int32 {
     let target = max(1, target)
-    let hasUnready = !groups.unready.isEmpty && now > target
+    let hasUnready = !groups.unready.isEmpty && value > target
     if !hasUnready, groups.missing.isEmpty {
-      return Self.isClose(now, target) ? current : Self.count(now, target, groups.measured.count)
+      return Self.isWithinTolerance(value, target)
+        ? current : Self.count(value, target, groups.measured.count)
     }
-    // Pods without figures count with the use that would change the size least.
+    // Recompute conservatively: pods without metrics count as busy when scaling down, and as idle
+    // when scaling up.
     var all = groups.measured
-    if now != target { all += groups.missing.map { ($0, now < target ? fill($0) : 0) } }
-    if hasUnready { all += groups.unready.map { ($0, 0) } }
-    let then = try share(all)
-    if Self.isClose(then, target) || now < target && then > target || now > target && then < target
-    {
-      return current
+    if value != target {
+      all += groups.missing.map { ($0, value < target ? fallbackUsage($0) : 0) }
     }
-    let wanted = Self.count(then, target, all.count)
-    return then < target && wanted > current || then > target && wanted < current ? current : wanted
+    if hasUnready { all += groups.unready.map { ($0, 0) } }
+    let adjusted = try metricValue(all)
+    let reversesDirection =
+      (value < target && adjusted > target) || (value > target && adjusted < target)
+    if Self.isWithinTolerance(adjusted, target) || reversesDirection { return current }
+    let proposed = Self.count(adjusted, target, all.count)
+    let contradictsMetric =
+      (adjusted < target && proposed > current) || (adjusted > target && proposed < current)
+    return contradictsMetric ? current : proposed
   }
 
   /// True when the usage is within 10% of its target.
-  private static func isClose(_ use: Int64, _ target: Int64) -> Bool {
+  private static func isWithinTolerance(_ use: Int64, _ target: Int64) -> Bool {
     (target > use ? target - use : use - target) *| 10 <= target
   }
 
@@ -109,8 +129,8 @@ struct ReplicaCalculator {
   // MARK: Pods
 
   private func groups() throws(Failure) -> Groups {
-    let own = metrics.filter { entry in pods.contains { $0.key == entry.key } }
-    guard !own.isEmpty else {
+    let podMetrics = metrics.filter { entry in pods.contains { $0.key == entry.key } }
+    guard !podMetrics.isEmpty else {
       throw Failure(
         message:
           "unable to get metrics for resource \(resource): no metrics returned from resource metrics API"
@@ -120,8 +140,8 @@ struct ReplicaCalculator {
     for pod in pods where !pod.metadata.isBeingDeleted && pod.status.phase != "Failed" {
       if pod.status.phase == "Pending" {
         groups.unready.append(pod)
-      } else if let entry = own.first(where: { $0.key == pod.key }) {
-        if resource == "cpu", !counts(pod, entry) {
+      } else if let entry = podMetrics.first(where: { $0.key == pod.key }) {
+        if resource == "cpu", !hasUsableCPUSample(pod, entry) {
           groups.unready.append(pod)
         } else {
           groups.measured.append((pod, try usage(in: entry)))
@@ -149,12 +169,12 @@ struct ReplicaCalculator {
   }
 
   /// True when a pod's CPU usage reflects its work, not its startup.
-  private func counts(_ pod: Object<Pod>, _ entry: Object<PodMetrics>) -> Bool {
+  private func hasUsableCPUSample(_ pod: Object<Pod>, _ entry: Object<PodMetrics>) -> Bool {
     guard let start = pod.status.startTime,
       let ready = pod.status.conditions.first(where: { $0.type == "Ready" }),
       let change = ready.lastTransitionTime
     else { return false }
-    if start.unixSeconds + Self.initialTime.count / 1000 > now.unixSeconds {
+    if start.unixSeconds + Self.cpuInitializationPeriod.count / 1000 > now.unixSeconds {
       let window = Int64(entry.body.window.dropLast()) ?? 0
       return ready.status == "True"
         && (entry.body.timestamp?.unixSeconds ?? 0) >= change.unixSeconds + window
@@ -163,15 +183,16 @@ struct ReplicaCalculator {
       || start.unixSeconds + Self.readinessDelay.count / 1000 <= change.unixSeconds
   }
 
-  /// The request that a utilization will lack once the pods have metrics.
+  /// The first missing resource request, which would make a utilization target fail once the pods
+  /// have metrics.
   var missingRequest: Failure.Lack? {
     do throws(Failure) { for pod in pods { _ = try request(of: pod) } } catch { return error.lack }
     return nil
   }
 
   private func request(of pod: Object<Pod>) throws(Failure) -> Int64 {
-    if container == nil, let own = pod.podResources?.requests[resource] {
-      return own.clampedMilliValue
+    if container == nil, let podLevelRequest = pod.podResources?.requests[resource] {
+      return podLevelRequest.clampedMilliValue
     }
     var sum: Int64 = 0
     for container in pod.spec.containers where container.name == self.container ?? container.name {

@@ -40,10 +40,10 @@ extension DeploymentController {
         "This earlier ReplicaSet has the current pod template, so it is reused as revision \(set.revision).",
         "这个已有的 ReplicaSet 与当前 Pod 模板相同，因此被重用为版本 \(set.revision)。")
     }
-    let least: Int32 = limits(rollout).minAvailable
-    let most: Int32 = limits(rollout).maxReplicas
+    let minAvailable: Int32 = limits(rollout).minAvailable
+    let maxReplicas: Int32 = limits(rollout).maxReplicas
     return Text(
-      "The rolling update keeps at least \(least) available (maxUnavailable) and runs at most \(most) (maxSurge).",
-      "滚动更新至少保持 \(least) 个 Pod 可用（maxUnavailable），最多运行 \(most) 个（maxSurge）。")
+      "The rolling update keeps at least \(minAvailable) available (maxUnavailable) and runs at most \(maxReplicas) (maxSurge).",
+      "滚动更新至少保持 \(minAvailable) 个 Pod 可用（maxUnavailable），最多运行 \(maxReplicas) 个（maxSurge）。")
   }
 }

@@ -2,40 +2,45 @@ import ClusterAPI
 import Messages
 import Resources
 
-/// A workload's pods in the order in which it removes them.
+/// A scale-down: a workload's pods in deletion order, from which `why` explains the choice of each
+/// victim.
 struct ScaleDown: Sendable {
   typealias Ranked = (pod: Object<Pod>, rank: PodRank)
 
   let owner: any Record
   let controller: ControllerName
   let ordered: [Ranked]
-  /// How many go.
+  /// The number of pods to delete, from the start of `ordered`.
   let count: Int
+  /// The current time, in Unix seconds.
   let now: Int64
 
   var victims: [Object<Pod>] { ordered.prefix(count).map(\.pod) }
 
-  /// Why a victim goes instead of the next pod in line; nil if no pod stays.
+  /// Explains why the victim at `index` is deleted rather than the first surviving pod; nil if no
+  /// pod survives.
   func choice(of index: Int) -> Choice? {
     guard count < ordered.count else { return nil }
     let victim: Ranked = ordered[index]
     let all: [Ranked] = [victim] + ordered.dropFirst(count)
     let criterion: PodRank.Criterion? = criterion(victim.rank, all[1].rank)
-    let equals: [String] = all.filter {
+    let tiedPods: [String] = all.filter {
       [nil, .uid].contains(self.criterion(victim.rank, $0.rank))
     }.map(\.pod.name)
     return Choice(
       .podToRemove, by: controller.name, for: owner.title,
       among: all.map { .init($0.pod.name, detail(of: $0.rank, criterion)) },
-      winner: victim.pod.name, basis(criterion, victim.rank, all[1], equals))
+      winner: victim.pod.name, basis(criterion, victim.rank, all[1], tiedPods))
   }
 
-  /// A Job looks only at readiness and age.
+  /// Compares two pods of a Job, by readiness and then by age. Returns the deciding criterion and
+  /// whether `left` is deleted first, or nil for a tie.
   static func compareInJob(_ left: PodRank, _ right: PodRank) -> (
     criterion: PodRank.Criterion, isFirst: Bool
   )? {
     if left.isReady != right.isReady { return (.readiness, !left.isReady) }
-    return left.created == right.created ? nil : (.age, left.created ?? 0 > right.created ?? 0)
+    if left.created == right.created { return nil }
+    return (.age, (left.created ?? 0) > (right.created ?? 0))
   }
 
   private func criterion(_ left: PodRank, _ right: PodRank) -> PodRank.Criterion? {
@@ -43,10 +48,11 @@ struct ScaleDown: Sendable {
       .criterion
   }
 
+  /// Describes the criterion that ranked a victim ahead of the surviving pod `next`.
   private func basis(
-    _ criterion: PodRank.Criterion?, _ rank: PodRank, _ next: Ranked, _ equals: [String]
+    _ criterion: PodRank.Criterion?, _ rank: PodRank, _ next: Ranked, _ tiedPods: [String]
   ) -> Choice.Basis {
-    let other: String = next.pod.name
+    let survivor: String = next.pod.name
     return switch criterion {
     case .scheduled:
       .rule(
@@ -66,8 +72,8 @@ struct ScaleDown: Sendable {
       .rule(
         .field("metadata.annotations"),
         Text(
-          "its pod-deletion-cost (\(rank.cost)) was lower than that of \(other) (\(next.rank.cost))",
-          "其 pod-deletion-cost（\(rank.cost)）低于 \(other)（\(next.rank.cost)）"))
+          "its pod-deletion-cost (\(rank.cost)) was lower than that of \(survivor) (\(next.rank.cost))",
+          "其 pod-deletion-cost（\(rank.cost)）低于 \(survivor)（\(next.rank.cost)）"))
     case .crowding:
       .rule(
         .field("spec.nodeName"),
@@ -78,24 +84,25 @@ struct ScaleDown: Sendable {
       .rule(
         .field("status.conditions"),
         Text(
-          "it became ready later than \(other), and newer pods go first",
-          "该 Pod 比 \(other) 更晚就绪，而较新的 Pod 先删除"))
+          "it became ready later than \(survivor), and newer pods go first",
+          "该 Pod 比 \(survivor) 更晚就绪，而较新的 Pod 先删除"))
     case .restarts:
       .rule(
         .field("restartCount"),
-        Text("it had restarted more often than \(other)", "该 Pod 的重启次数比 \(other) 多"))
+        Text("it had restarted more often than \(survivor)", "该 Pod 的重启次数比 \(survivor) 多"))
     case .age:
       .rule(
         .field("metadata.creationTimestamp"),
         Text(
-          "it was newer than \(other), and newer pods go first", "该 Pod 比 \(other) 新，而较新的 Pod 先删除"))
+          "it was newer than \(survivor), and newer pods go first",
+          "该 Pod 比 \(survivor) 新，而较新的 Pod 先删除"))
     case .uid:
       .tie(
-        equals,
+        tiedPods,
         Text("their random UIDs decided; similar ages count as equal", "由随机的 UID 决定；相近的运行时长视为相同"))
     case nil:
       .tie(
-        equals,
+        tiedPods,
         Text(
           "the choice was arbitrary; they were equal in readiness and age",
           "结果是任意的；这些 Pod 的就绪状态和运行时长都相同"))
@@ -114,10 +121,10 @@ struct ScaleDown: Sendable {
 }
 
 extension Record {
-  /// Why a workload creates or deletes a pod.
-  func wants(_ wanted: Int32, has found: Int32) -> Text {
+  /// The reason for creating or deleting a pod: the desired and actual pod counts.
+  func wants(_ desired: Int32, has actual: Int32) -> Text {
     Text(
-      "\(title) wants \(wanted == 1 ? "1 pod" : "\(wanted) pods") and has \(found).",
-      "\(title) 需要 \(wanted) 个 Pod，现有 \(found) 个。")
+      "\(title) wants \(desired == 1 ? "1 pod" : "\(desired) pods") and has \(actual).",
+      "\(title) 需要 \(desired) 个 Pod，现有 \(actual) 个。")
   }
 }

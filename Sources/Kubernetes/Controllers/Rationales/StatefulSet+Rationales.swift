@@ -2,6 +2,7 @@ import ClusterAPI
 import Messages
 
 extension StatefulSetController.Scene {
+  /// Explains the creation of the pod with this ordinal.
   func creation(of ordinal: Int32) -> Rationale {
     Rationale(reason: { [set, waits = isOrdered && ordinal > first] in
       let order: Text =
@@ -15,6 +16,7 @@ extension StatefulSetController.Scene {
     })
   }
 
+  /// Explains why a scale-down deletes the pod with this ordinal.
   func removal(of ordinal: Int32) -> Rationale {
     Rationale(
       reason: { [set, count = Int32(pods.count)] in set.wants(set.spec.replicas ?? 1, has: count) },

@@ -6,7 +6,11 @@ struct TemplateDifference {
   let old: Value
   let new: Value
 
-  /// - Parameter ignoresExtras: true to skip what only `old` has, such as the fields that admission adds to a pod.
+  /// Finds the first differing leaf, visiting keys in sorted order and ignoring
+  /// `pod-template-hash`.
+  ///
+  /// - Parameter ignoresExtras: true to skip fields that only `old` has, such as those that
+  ///   admission adds to a pod.
   static func first(_ old: Value, _ new: Value, at path: String = "", ignoresExtras: Bool = false)
     -> TemplateDifference?
   {
@@ -39,7 +43,7 @@ struct TemplateDifference {
   var oldText: String { Self.text(old) }
   var newText: String { Self.text(new) }
 
-  /// `image: nginx:1.26 -> nginx:1.27`.
+  /// A short description, such as `image: nginx:1.26 -> nginx:1.27`.
   var text: String {
     let field: Substring = path.trimmingPrefix("metadata.").trimmingPrefix("spec.").trimmingPrefix(
       "containers[0].")

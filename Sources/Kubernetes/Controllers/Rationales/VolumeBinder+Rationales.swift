@@ -4,6 +4,8 @@ import Resources
 import Tree
 
 extension VolumeBinder {
+  /// Explains why a claim is bound to `volume`: it was the smallest match, was reserved, or was
+  /// provisioned for the claim. Free volumes that do not fit are listed with their first conflict.
   func rationale(
     forBinding claim: Claim, to volume: Object<PersistentVolume>, _ cache: ClusterCache
   ) -> Rationale {
@@ -33,6 +35,7 @@ extension VolumeBinder {
     })
   }
 
+  /// Explains a binding that was fixed in advance, without a search among the volumes.
   private static func reservation(_ claim: Claim, _ volume: Object<PersistentVolume>)
     -> Choice.Basis
   {

@@ -1,9 +1,10 @@
-/// A built-in volume type whose work a CSI driver does (`k8s.io/csi-translation-lib`).
+/// An in-tree volume type that has been migrated to a CSI driver (`k8s.io/csi-translation-lib`).
 package struct InTreeVolume: Sendable {
-  /// The field of the volume source, and its field that names the disk.
+  /// The name of the volume source's field, such as `gcePersistentDisk`.
   package let field: String
+  /// The field within the volume source that identifies the disk.
   package let handle: String
-  /// The name in a StorageClass.
+  /// The in-tree provisioner's name in a StorageClass.
   let plugin: String
   package let driver: String
 

@@ -3,7 +3,7 @@ import Messages
 import Resources
 
 extension VolumeBinder {
-  /// Why the provisioner of a class cannot serve a claim.
+  /// Returns the reason why a class's provisioner cannot serve a claim, or nil if it can.
   package typealias Refusal = (Claim, Object<StorageClass>) -> Reason?
   package typealias Claim = Object<PersistentVolumeClaim>
 
@@ -12,7 +12,7 @@ extension VolumeBinder {
   /// Why a claim is not bound, not expanded or not deleted.
   func reasons(of claim: Claim, _ cache: ClusterCache, _ refusal: Refusal) -> [Reason] {
     let title: String = claim.title
-    let name: String = claim.spec.storageClassName ?? ""
+    let className: String = claim.spec.storageClassName ?? ""
     let users: [Object<Pod>] = pods(using: claim.key, cache)
     if claim.metadata.isBeingDeleted {
       return users.filter { $0.holds(claim) }.prefix(1).map { pod in
@@ -26,19 +26,20 @@ extension VolumeBinder {
         ).held(by: pod, against: pod)
       }
     }
-    func missing(_ kind: Int, _ name: String, _ rule: String) -> [Reason] {
+    func missing(_ kind: Int, _ name: String, _ field: String) -> [Reason] {
       let type = Catalog.builtIn[kind].resource
       let key = ObjectKey("", name)
-      return [.missing(type, key, among: cache.table(kind), for: title, .init(claim), field: rule)]
+      return [.missing(type, key, among: cache.table(kind), for: title, .init(claim), field: field)]
     }
-    let storageClass = cache.get(StorageClass.self, ObjectKey("", name))
-    let isStatic: Bool = name.isEmpty || storageClass?.provisioner == "kubernetes.io/no-provisioner"
-    let own = cache.get(PersistentVolume.self, ObjectKey("", claim.spec.volumeName))
+    let storageClass = cache.get(StorageClass.self, ObjectKey("", className))
+    let isStatic: Bool =
+      className.isEmpty || storageClass?.provisioner == "kubernetes.io/no-provisioner"
+    let namedVolume = cache.get(PersistentVolume.self, ObjectKey("", claim.spec.volumeName))
     if !claim.spec.volumeName.isEmpty, claim.status.phase != "Bound" {
       var found: [Reason] =
-        own.map { differences(claim, $0) }
+        namedVolume.map { differences(claim, $0) }
         ?? missing(Catalog.volumes, claim.spec.volumeName, "volumeName")
-      if own == nil, !isStatic, storageClass != nil, claim.status.phase == "Pending",
+      if namedVolume == nil, !isStatic, storageClass != nil, claim.status.phase == "Pending",
         let fix = found.first?.fix
       {
         found[0].sentence = Text(
@@ -51,35 +52,43 @@ extension VolumeBinder {
       return found
     }
     // A bound claim is compared with the free volumes only if it got a provisioned one instead.
-    if own != nil, own?.metadata.annotations[VolumeAnnotation.provisionedBy] == nil { return [] }
+    if namedVolume != nil, namedVolume?.metadata.annotations[VolumeAnnotation.provisionedBy] == nil
+    {
+      return []
+    }
+    // Lower is closer. A volume that another claim holds is further off than one with a mismatched
+    // field.
     func rank(_ found: [Reason]) -> Int {
       found.reduce(0) { $0 + ($1.rule.setting == Self.claimRef ? 3 : 2) }
     }
-    let nearest: [Reason]? = cache.table(Catalog.volumes).records.prefix(own == nil ? .max : 100)
-      .compactMap { $0 as? Object<PersistentVolume> }
-      .filter { isStatic || $0.status.phase != "Bound" }.map { differences(claim, $0) }
-      .filter {
-        $0.count < 2 || $0.last?.rule.setting != Self.claimRef && (isStatic || storageClass == nil)
-      }
-      .min { rank($0) < rank($1) }
+    // The conflicts of the closest volume: empty if a volume fits, and nil if none is close.
+    let nearest: [Reason]? = cache.table(Catalog.volumes).records.prefix(
+      namedVolume == nil ? .max : 100
+    )
+    .compactMap { $0 as? Object<PersistentVolume> }
+    .filter { isStatic || $0.status.phase != "Bound" }.map { differences(claim, $0) }
+    .filter {
+      $0.count < 2 || $0.last?.rule.setting != Self.claimRef && (isStatic || storageClass == nil)
+    }
+    .min { rank($0) < rank($1) }
     let problem: [Reason] = storageClass.flatMap { refusal(claim, $0) }.map { [$0] } ?? []
-    if own != nil { return problem + (nearest ?? []).map { $0.with(.remark) } }
+    if namedVolume != nil { return problem + (nearest ?? []).map { $0.with(.remark) } }
     if nearest?.isEmpty != true, isStatic || storageClass == nil {
       let taken: [Object<PersistentVolume>] = takenVolumes(fitting: claim, cache)
-      if let swap = taken.prefix(10).compactMap({ mixUp(claim, $0, cache) }).first {
-        return [swap] + (nearest ?? [])
+      if let misassigned = taken.prefix(10).compactMap({ misassignment(claim, $0, cache) }).first {
+        return [misassigned] + (nearest ?? [])
       }
       if nearest == nil, let reason = taken.first.flatMap(owner(of:)) { return [reason] }
     }
     if nearest?.isEmpty != true, isStatic {
-      let lack = Reason(
+      let noVolume = Reason(
         .init(claim),
         .missing(
           .object(kind: "PersistentVolume", name: ""),
           namedBy: VolumeRequirement.storageClassName.setting),
         Text(
-          "No free PersistentVolume exists for \(title), and \(name.isEmpty ? "it has no StorageClass" : "class \(name) has no provisioner") to create one",
-          "\(title) 没有可用的 PV，也\(name.isEmpty ? "没有 StorageClass " : "没有制备器")来创建"),
+          "No free PersistentVolume exists for \(title), and \(className.isEmpty ? "it has no StorageClass" : "class \(className) has no provisioner") to create one",
+          "\(title) 没有可用的 PV，也\(className.isEmpty ? "没有 StorageClass " : "没有制备器")来创建"),
         fix: Text(
           "Create a PersistentVolume, or use a StorageClass with a provisioner, by name or as the default",
           "创建 PV，或使用带制备器的 StorageClass（指定名称或设为默认）"),
@@ -87,14 +96,14 @@ extension VolumeBinder {
           .kubectl("get pvc " + claim.name, in: claim.namespace, shows: "Pending"),
           Evidence("kubectl get pv,storageclass"),
         ])
-      return nearest ?? [lack]
+      return nearest ?? [noVolume]
     } else if nearest?.isEmpty != true, storageClass == nil || !problem.isEmpty {
-      // Volumes that were made by hand can share a class name that no StorageClass has.
-      let isLabel: Bool =
+      // Statically created volumes can share a class name for which no StorageClass exists.
+      let isClassJustALabel: Bool =
         nearest?.allSatisfy { $0.rule.setting != VolumeRequirement.storageClassName.setting }
         ?? false
       let absent: [Reason] =
-        isLabel ? [] : missing(Catalog.storageClasses, name, "storageClassName")
+        isClassJustALabel ? [] : missing(Catalog.storageClasses, className, "storageClassName")
       return (nearest ?? []) + (storageClass == nil ? absent : problem)
     }
     guard awaitsConsumer(claim, cache) else { return [] }
@@ -112,7 +121,7 @@ extension VolumeBinder {
       fix: Text(
         isBypassed ? "Replace nodeName with a nodeSelector" : "Mount the claim in a pod",
         isBypassed ? "用 nodeSelector 代替 nodeName" : "创建挂载该 PVC 的 Pod"),
-      evidence: [Evidence("kubectl get storageclass " + name, shows: "WaitForFirstConsumer")])
+      evidence: [Evidence("kubectl get storageclass " + className, shows: "WaitForFirstConsumer")])
     guard let pod else {
       return (nearest ?? []) + [wait.with(.waiting).owned(by: storageClass.map { .init($0) })]
     }
@@ -133,8 +142,11 @@ extension VolumeBinder {
     }
   }
 
-  /// A volume went to another claim, which a free volume would also satisfy.
-  private func mixUp(_ claim: Claim, _ volume: Object<PersistentVolume>, _ cache: ClusterCache)
+  /// Explains that `volume` is bound to another claim, although a free volume would have satisfied
+  /// that claim too. Nil if no free volume would.
+  private func misassignment(
+    _ claim: Claim, _ volume: Object<PersistentVolume>, _ cache: ClusterCache
+  )
     -> Reason?
   {
     guard let reference = volume.spec.claimRef,
@@ -163,11 +175,13 @@ extension VolumeBinder {
   func owner(of volume: Object<PersistentVolume>) -> Reason? {
     guard let owner = volume.spec.claimRef.map({ $0.namespace + "/" + $0.name }) else { return nil }
     let isBound = volume.status.phase == "Bound"
-    let isEnding = volume.metadata.isBeingDeleted
-    let phase: String = isEnding ? "Terminating" : volume.status.phase
+    let isTerminating = volume.metadata.isBeingDeleted
+    let phase: String = isTerminating ? "Terminating" : volume.status.phase
     var fix = Text("Remove spec.claimRef to reuse the volume", "删除 spec.claimRef 以重用该卷")
     if isBound { fix = Text("Create a PersistentVolume for each claim", "为每个 PVC 各创建一个 PV") }
-    if isEnding { fix = Text("Delete that claim to finish the deletion", "删除该 PVC 后，PV 才会被删除") }
+    if isTerminating {
+      fix = Text("Delete that claim to finish the deletion", "删除该 PVC 后，PV 才会被删除")
+    }
     return Reason(
       .init(volume),
       .taken(
@@ -181,15 +195,18 @@ extension VolumeBinder {
       ])
   }
 
+  /// Everything that prevents a claim from binding to a volume: the mismatched fields, and then a
+  /// `claimRef` to another claim.
   fileprivate func differences(_ claim: Claim, _ volume: Object<PersistentVolume>) -> [Reason] {
     // A reservation by name does not bring back a lost claim.
-    let isOwn: Bool = isReserved(volume, for: claim) && claim.status.phase != "Lost"
+    let isReservedForClaim: Bool = isReserved(volume, for: claim) && claim.status.phase != "Lost"
     return VolumeRequirement.allCases.compactMap { $0.reason(claim, volume) }
-      + (isOwn ? [] : owner(of: volume).map { [$0] } ?? [])
+      + (isReservedForClaim ? [] : owner(of: volume).map { [$0] } ?? [])
   }
 }
 
 extension ControllerManager {
+  /// Explains the state of a PersistentVolumeClaim or PersistentVolume, for `why`.
   package func storageReasons(_ record: any Record, _ refusal: VolumeBinder.Refusal) -> [Reason] {
     if let claim = record as? VolumeBinder.Claim, cache.table(Catalog.claims)[claim.key] != nil {
       let reasons: [Reason] = volumes.reasons(of: claim, cache, refusal)
@@ -206,11 +223,12 @@ extension ControllerManager {
     }
     guard let volume = record as? Object<PersistentVolume> else { return [] }
     guard var reason = volumes.owner(of: volume) else {
-      // A free volume is explained by the claims that it came closest to.
+      // A free volume is explained by the conflicts of the claims for which it was the closest
+      // match.
       let claims = cache.table(Catalog.claims).records.prefix(20)
       return claims.compactMap { $0 as? VolumeBinder.Claim }.flatMap { claim in
-        let own: [Reason] = volumes.differences(claim, volume)
-        return storageReasons(claim, refusal).filter { own.contains($0.with(.fault)) }
+        let conflicts: [Reason] = volumes.differences(claim, volume)
+        return storageReasons(claim, refusal).filter { conflicts.contains($0.with(.fault)) }
       }
     }
     if volume.status.phase == "Released", volume.spec.persistentVolumeReclaimPolicy == "Retain" {
@@ -220,6 +238,7 @@ extension ControllerManager {
         reason.sentence.chinese + "；回收策略 Retain 会在 PVC 删除后保留卷和数据")
     }
     let isKept: Bool = ["Released", "Failed"].contains(volume.status.phase)
-    return volume.metadata.isBeingDeleted ? [reason] : isKept ? [reason.with(.remark)] : []
+    if volume.metadata.isBeingDeleted { return [reason] }
+    return isKept ? [reason.with(.remark)] : []
   }
 }

@@ -3,18 +3,18 @@ import Resources
 import Simulation
 import Tree
 
-/// Brings claims and volumes together (`pkg/controller/volume/persistentvolume`).
+/// Binds PersistentVolumeClaims to PersistentVolumes (`pkg/controller/volume/persistentvolume`).
 ///
-/// Each look takes one step of four: the volume names the claim, the volume is bound, the claim names the volume,
-/// the claim is bound.
+/// A binding takes four writes, one in each reconcile: the volume's `claimRef`, the volume's phase,
+/// the claim's `volumeName` and the claim's phase.
 package struct VolumeBinder: Sendable {
-  /// Unbound claims, in order of appearance: a new volume may suit one of them.
+  /// Unbound claims in order of appearance, to retry when a volume appears.
   private var waiting: [ObjectKey] = []
-  /// By claim: the pods that name it.
+  /// The pods that refer to each claim. An empty list means that pods used to.
   private var users = PagedDictionary<ObjectKey, [ObjectKey]>()
-  /// By volume: the claims whose `volumeName` it is.
+  /// The claims that name each volume in `volumeName`.
   private var claimsByVolume = KeyIndex()
-  /// By claim: the volumes whose `claimRef` it is.
+  /// The volumes that name each claim in `claimRef`.
   private var volumesByClaim = KeyIndex()
 
   static let bound = "pv.kubernetes.io/bind-completed"
@@ -26,9 +26,11 @@ package struct VolumeBinder: Sendable {
 
   // MARK: Inputs
 
-  // The real controller finds some of these changes only in its resync, which runs every 15 seconds.
+  // The real controller finds some of these changes only in its resync, which runs every 15
+  // seconds.
 
-  /// Returns the volumes that a claim's change leaves without their claim.
+  /// Applies a claim's change. Returns the volumes that still refer to the claim although it was
+  /// deleted or names another volume.
   mutating func observe(claim old: Claim?, _ new: Claim?) -> [ObjectKey] {
     guard let key = (new ?? old)?.key else { return [] }
     claimsByVolume.move(key, from: old?.volumeKey, to: new?.volumeKey)
@@ -37,8 +39,8 @@ package struct VolumeBinder: Sendable {
     if waits, !isListed { waiting.append(key) }
     if !waits, isListed { waiting.removeAll { $0 == key } }
     guard let new else { return volumesByClaim[key] }
-    guard let own = new.volumeKey, own != old?.volumeKey else { return [] }
-    return volumesByClaim[key].filter { $0 != own }
+    guard let volumeKey = new.volumeKey, volumeKey != old?.volumeKey else { return [] }
+    return volumesByClaim[key].filter { $0 != volumeKey }
   }
 
   /// Returns the claims that a volume's change may affect, beginning with those that name it.
@@ -52,7 +54,8 @@ package struct VolumeBinder: Sendable {
     return claimsByVolume[volume.key] + candidates
   }
 
-  /// The claims that a pod names, when it has appeared, shut down or gone.
+  /// Applies a pod's change. Returns its claims if the pod was created, has shut down or was
+  /// deleted.
   mutating func observe(_ old: Object<Pod>?, _ new: Object<Pod>?) -> [ObjectKey] {
     guard let pod = new ?? old else { return [] }
     if let old, let new, old.uid == new.uid {
@@ -81,86 +84,93 @@ package struct VolumeBinder: Sendable {
 
   // MARK: Claims
 
-  func reconcile(_ look: inout Reconciliation) {
-    guard let claim = look.cache.get(PersistentVolumeClaim.self, look.key) else {
-      return EphemeralVolumes.createClaim(for: pods(using: look.key, look.cache), &look)
+  func reconcile(_ context: inout Reconciliation) {
+    guard let claim = context.cache.get(PersistentVolumeClaim.self, context.key) else {
+      return EphemeralVolumes.createClaim(for: pods(using: context.key, context.cache), &context)
     }
-    protect(claim, &look)
-    guard look.requests.isEmpty else { return }
+    protect(claim, &context)
+    guard context.requests.isEmpty else { return }
     if let key = claim.volumeKey {
-      let volume: Object<PersistentVolume>? = look.cache.get(PersistentVolume.self, key)
-      if claim.metadata.annotations[Self.bound] != nil { return keep(claim, on: volume, &look) }
-      if let volume { request(volume, for: claim, &look) }
+      let volume: Object<PersistentVolume>? = context.cache.get(PersistentVolume.self, key)
+      if claim.metadata.annotations[Self.bound] != nil {
+        return syncBoundClaim(claim, on: volume, &context)
+      }
+      if let volume { bindToNamedVolume(volume, for: claim, &context) }
       return
     }
     if claim.metadata.isBeingDeleted { return }
-    if let volume = matches(claim, look.cache).min(by: { $0.size < $1.size }) {
-      return bind(claim, volume, &look)
+    if let volume = matches(claim, context.cache).min(by: { $0.size < $1.size }) {
+      return bind(claim, volume, &context)
     }
-    // A default class that came after the claim holds for it too (KEP-3333).
+    // A default StorageClass also applies to claims that were created before it (KEP-3333).
     var body = claim.body
     DefaultClasses.admit(
-      &body, claim.metadata, classes: look.cache.table(Catalog.storageClasses).sorted())
+      &body, claim.metadata, classes: context.cache.table(Catalog.storageClasses).sorted())
     if body.spec.storageClassName != claim.spec.storageClassName {
-      return look.update(Object(claim.metadata, body))
+      return context.update(Object(claim.metadata, body))
     }
-    wait(claim, &look)
+    reportPending(claim, &context)
   }
 
-  /// A claim keeps its finalizer until it is deleted and no pod holds it (`pkg/controller/volume/pvcprotection`).
-  private func protect(_ claim: Claim, _ look: inout Reconciliation) {
+  /// Keeps the protection finalizer on a claim until the claim is being deleted and no pod uses it
+  /// (`pkg/controller/volume/pvcprotection`).
+  private func protect(_ claim: Claim, _ context: inout Reconciliation) {
     let isDeleted: Bool = claim.metadata.isBeingDeleted
-    if isDeleted, pods(using: claim.key, look.cache).contains(where: { $0.holds(claim) }) { return }
-    look.setFinalizer(PersistentVolumeClaim.finalizer, !isDeleted, on: claim, kind: Catalog.claims)
+    if isDeleted, pods(using: claim.key, context.cache).contains(where: { $0.holds(claim) }) {
+      return
+    }
+    context.setFinalizer(
+      PersistentVolumeClaim.finalizer, !isDeleted, on: claim, kind: Catalog.claims)
   }
 
-  /// Checks a claim whose binding was completed once (`syncBoundClaim`).
-  private func keep(
-    _ claim: Claim, on volume: Object<PersistentVolume>?, _ look: inout Reconciliation
+  /// Verifies a claim that has been bound before. It becomes Lost if its volume is gone or belongs
+  /// to another claim.
+  private func syncBoundClaim(
+    _ claim: Claim, on volume: Object<PersistentVolume>?, _ context: inout Reconciliation
   ) {
     guard let volume else {
       let message = "Bound claim has lost its PersistentVolume. Data on the volume is lost!"
-      return lose(claim, "ClaimLost", message, &look)
+      return markLost(claim, "ClaimLost", message, &context)
     }
     if let reference = volume.spec.claimRef, reference.uid != claim.uid {
       let message = "Two claims are bound to the same volume, this one is bound incorrectly"
-      return lose(claim, "ClaimMisbound", message, &look)
+      return markLost(claim, "ClaimMisbound", message, &context)
     }
-    bind(claim, volume, &look)
+    bind(claim, volume, &context)
   }
 
-  private func lose(
-    _ claim: Claim, _ reason: String, _ message: String, _ look: inout Reconciliation
+  private func markLost(
+    _ claim: Claim, _ reason: String, _ message: String, _ context: inout Reconciliation
   ) {
     guard claim.status.phase != "Lost" else { return }
     var body: PersistentVolumeClaim = claim.body
     body.status.phase = "Lost"
     body.status.accessModes = []
     body.status.capacity = NamedValues()
-    look.update(Object(claim.metadata, body), subresource: "status")
-    look.event(claim, reason, message, isWarning: true)
+    context.update(Object(claim.metadata, body), subresource: "status")
+    context.event(claim, reason, message, isWarning: true)
   }
 
   /// Binds a new claim to the volume that it names, if that volume is free and matches.
-  private func request(
-    _ volume: Object<PersistentVolume>, for claim: Claim, _ look: inout Reconciliation
+  private func bindToNamedVolume(
+    _ volume: Object<PersistentVolume>, for claim: Claim, _ context: inout Reconciliation
   ) {
     if volume.spec.claimRef != nil, !isReserved(volume, for: claim) {
       guard claim.status.phase == "Pending" else { return }
-      look.again(after: .seconds(15))
-      return look.event(
+      context.again(after: .seconds(15))
+      return context.event(
         claim, "FailedBinding", "volume \(quoted(volume.name)) already bound to a different claim.",
         isWarning: true)
     }
     if volume.spec.claimRef == nil, claim.status.phase == "Pending",
       let cause = mismatch(claim, volume)
     {
-      look.again(after: .seconds(15))
-      return look.event(
+      context.again(after: .seconds(15))
+      return context.event(
         claim, "VolumeMismatch", "Cannot bind to requested volume \(quoted(volume.name)): \(cause)",
         isWarning: true)
     }
-    bind(claim, volume, &look)
+    bind(claim, volume, &context)
   }
 
   /// Why a claim cannot have the volume that it names (`checkVolumeSatisfyClaim`).
@@ -175,19 +185,22 @@ package struct VolumeBinder: Sendable {
     return causes.first { $0.0.conflict(claim.spec, volume) != nil }?.1
   }
 
-  /// The volumes that will do, of which the smallest wins; only the one that names the claim, if any (`findBestMatchForClaim`).
+  /// The volumes that satisfy a claim, from which the caller takes the smallest. If one is reserved
+  /// for the claim, only that one is returned (`findBestMatchForClaim`).
   func matches(_ claim: Claim, _ cache: ClusterCache) -> [Object<PersistentVolume>] {
     var found: [Object<PersistentVolume>] = []
-    let isDelayed = delays(claim, cache)
+    let isDelayed = hasDelayedBinding(claim, cache)
     for case let volume as Object<PersistentVolume> in cache.table(Catalog.volumes).records {
-      func holds(_ field: VolumeRequirement) -> Bool { field.conflict(claim.spec, volume) == nil }
-      guard !volume.metadata.isBeingDeleted, holds(.volumeMode), holds(.accessModes),
-        holds(.storage), volume.spec.capacity["storage"] != nil
+      func satisfies(_ field: VolumeRequirement) -> Bool {
+        field.conflict(claim.spec, volume) == nil
+      }
+      guard !volume.metadata.isBeingDeleted, satisfies(.volumeMode), satisfies(.accessModes),
+        satisfies(.storage), volume.spec.capacity["storage"] != nil
       else { continue }
       if isReserved(volume, for: claim) { return [volume] }
       guard volume.spec.claimRef == nil, !isDelayed,
         ["Available", "Pending"].contains(volume.status.phase),
-        holds(.storageClassName), holds(.selector)
+        satisfies(.storageClassName), satisfies(.selector)
       else { continue }
       found.append(volume)
     }
@@ -203,21 +216,26 @@ package struct VolumeBinder: Sendable {
       && (reference.uid.isEmpty || reference.uid == claim.uid)
   }
 
-  private func delays(_ claim: Object<PersistentVolumeClaim>, _ cache: ClusterCache) -> Bool {
+  private func hasDelayedBinding(_ claim: Object<PersistentVolumeClaim>, _ cache: ClusterCache)
+    -> Bool
+  {
     guard let name = claim.spec.storageClassName, !name.isEmpty else { return false }
     return cache.get(StorageClass.self, ObjectKey("", name))?.volumeBindingMode
       == "WaitForFirstConsumer"
   }
 
+  /// True if the claim's class is WaitForFirstConsumer and the scheduler has not selected a node
+  /// yet.
   func awaitsConsumer(_ claim: Object<PersistentVolumeClaim>, _ cache: ClusterCache) -> Bool {
-    delays(claim, cache) && claim.metadata.annotations[Self.selectedNode] == nil
+    hasDelayedBinding(claim, cache) && claim.metadata.annotations[Self.selectedNode] == nil
   }
 
   // MARK: Binding
 
+  /// Requests the first of the binding's four writes that is still missing.
   private func bind(
     _ claim: Object<PersistentVolumeClaim>, _ volume: Object<PersistentVolume>,
-    _ look: inout Reconciliation
+    _ context: inout Reconciliation
   ) {
     if volume.spec.claimRef?.uid != claim.uid {
       var metadata = volume.metadata
@@ -226,16 +244,16 @@ package struct VolumeBinder: Sendable {
       var reference = ObjectReference(claim)
       reference.fieldPath = ""
       body.spec.claimRef = reference
-      look.update(Object(metadata, body))
-      look.explain(rationale(forBinding: claim, to: volume, look.cache))
-      look.noteAction(
+      context.update(Object(metadata, body))
+      context.explain(rationale(forBinding: claim, to: volume, context.cache))
+      context.noteAction(
         "Volume \(volume.name) matches claim \(claim.key.text) and is bound to it.",
         "卷 \(volume.name) 适合申领 \(claim.key.text)，与之绑定。")
     } else if volume.status.phase != "Bound" {
       var body = volume.body
       body.status.phase = "Bound"
-      body.status.lastPhaseTransitionTime = Time(look.now)
-      look.update(Object(volume.metadata, body), subresource: "status")
+      body.status.lastPhaseTransitionTime = Time(context.now)
+      context.update(Object(volume.metadata, body), subresource: "status")
     } else if claim.spec.volumeName != volume.name || claim.metadata.annotations[Self.bound] == nil
     {
       var metadata = claim.metadata
@@ -243,18 +261,18 @@ package struct VolumeBinder: Sendable {
       var body = claim.body
       if claim.spec.volumeName.isEmpty { metadata.annotations[Self.boundByController] = "yes" }
       body.spec.volumeName = volume.name
-      look.update(Object(metadata, body))
+      context.update(Object(metadata, body))
       if volume.metadata.annotations[VolumeAnnotation.provisionedBy] != nil,
         volume.metadata.annotations[Self.boundByController] == nil
       {
-        look.explain(rationale(forBinding: claim, to: volume, look.cache))
+        context.explain(rationale(forBinding: claim, to: volume, context.cache))
       }
     } else if claim.status.phase != "Bound" || claim.status.capacity != volume.spec.capacity {
       var body = claim.body
       body.status.phase = "Bound"
       body.status.accessModes = volume.spec.accessModes
       body.status.capacity = volume.spec.capacity
-      look.update(Object(claim.metadata, body), subresource: "status")
+      context.update(Object(claim.metadata, body), subresource: "status")
     }
   }
 
@@ -264,37 +282,40 @@ package struct VolumeBinder: Sendable {
       ?? storageClass.provisioner
   }
 
-  /// Says what a claim waits for, and again every 15 seconds.
-  private func wait(_ claim: Object<PersistentVolumeClaim>, _ look: inout Reconciliation) {
-    look.again(after: .seconds(15))
+  /// Records an event about what an unbound claim is waiting for, and repeats it every 15 seconds.
+  /// If the class has a provisioner, annotates the claim for it.
+  private func reportPending(
+    _ claim: Object<PersistentVolumeClaim>, _ context: inout Reconciliation
+  ) {
+    context.again(after: .seconds(15))
     let name = claim.spec.storageClassName ?? ""
     guard !name.isEmpty else {
-      return look.event(
+      return context.event(
         claim, "FailedBinding",
         "no persistent volumes available for this claim and no storage class is set")
     }
-    guard let storageClass = look.cache.get(StorageClass.self, ObjectKey("", name)) else {
-      return look.event(
+    guard let storageClass = context.cache.get(StorageClass.self, ObjectKey("", name)) else {
+      return context.event(
         claim, "ProvisioningFailed",
         "storageclass.storage.k8s.io \(quoted(name)) not found", isWarning: true)
     }
-    if awaitsConsumer(claim, look.cache) {
-      if let pod = pods(using: claim.key, look.cache).first(where: { !$0.body.isTerminal }) {
-        return look.event(
+    if awaitsConsumer(claim, context.cache) {
+      if let pod = pods(using: claim.key, context.cache).first(where: { !$0.body.isTerminal }) {
+        return context.event(
           claim, "WaitForPodScheduled", "waiting for pod \(pod.name) to be scheduled")
       }
-      return look.event(
+      return context.event(
         claim, "WaitForFirstConsumer", "waiting for first consumer to be created before binding")
     }
     if storageClass.provisioner == "kubernetes.io/no-provisioner" {
-      return look.event(
+      return context.event(
         claim, "FailedBinding",
         "no persistent volumes available for this claim and no storage class is set")
     }
     let provisioner: String = Self.driver(of: storageClass)
     if claim.metadata.annotations[Self.provisioner] != provisioner {
       let name = Value.string(provisioner)
-      look.patch(
+      context.patch(
         claim, kind: Catalog.claims,
         [
           "metadata": [
@@ -304,7 +325,7 @@ package struct VolumeBinder: Sendable {
           ]
         ], type: .merge)
     }
-    look.event(
+    context.event(
       claim, "ExternalProvisioning",
       "Waiting for a volume to be created either by the external provisioner '\(provisioner)' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered."
     )
@@ -316,7 +337,7 @@ extension Object where K == PersistentVolumeClaim {
     spec.volumeName.isEmpty ? nil : ObjectKey("", spec.volumeName)
   }
 
-  /// A claim that names its volume waits too, until that exists.
+  /// True for an unbound claim, including a Pending one that already names its volume.
   fileprivate var awaitsVolume: Bool {
     (spec.volumeName.isEmpty || status.phase == "Pending") && !metadata.isBeingDeleted
   }

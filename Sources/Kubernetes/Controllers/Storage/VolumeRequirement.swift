@@ -13,10 +13,10 @@ enum VolumeRequirement: String, CaseIterable {
   func conflict(_ claim: PersistentVolumeClaimSpec, _ volume: Volume) -> (String, String)? {
     let spec = volume.spec
     let name = claim.storageClassName ?? ""
-    let asked: Quantity = claim.resources.requests["storage"] ?? .zero
+    let requested: Quantity = claim.resources.requests["storage"] ?? .zero
     let size: Quantity = spec.capacity["storage"] ?? .zero
     return switch self {
-    case .storage where size < asked: (asked.text, size.text)
+    case .storage where size < requested: (requested.text, size.text)
     case .storageClassName where spec.storageClassName != name:
       (quoted(name), quoted(spec.storageClassName))
     case .volumeMode where spec.volumeMode != claim.volumeMode:
@@ -37,7 +37,7 @@ enum VolumeRequirement: String, CaseIterable {
     }
   }
 
-  /// Where a claim or a volume shows its side of a conflict.
+  /// The command whose output shows a claim's or volume's conflicting value.
   private func evidence(_ record: any Record, _ value: String) -> Evidence {
     switch self {
     case .storage, .volumeMode: return .line(rawValue, value, of: record)

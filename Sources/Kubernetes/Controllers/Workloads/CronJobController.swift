@@ -4,27 +4,27 @@ import Resources
 import Simulation
 import Tree
 
-/// Makes Jobs on time and clears old ones away (`pkg/controller/cronjob`, the second).
+/// Creates Jobs on schedule and deletes old ones (the v2 controller in `pkg/controller/cronjob`).
 enum CronJobController {
   private static let scheduledTime: String = "batch.kubernetes.io/cronjob-scheduled-timestamp"
 
-  static func reconcile(_ look: inout Reconciliation) {
-    guard let cron = look.cache.get(CronJob.self, look.key) else { return }
-    let jobs = look.cache.managed(Job.self, by: cron.uid)
-    clearHistory(cron, jobs, &look)
+  static func reconcile(_ context: inout Reconciliation) {
+    guard let cron = context.cache.get(CronJob.self, context.key) else { return }
+    let jobs = context.cache.managed(Job.self, by: cron.uid)
+    clearHistory(cron, jobs, &context)
     var status = cron.status
-    noteJobs(cron, jobs, &status, &look)
-    look.holds?.parts = Array(jobs.suffix(1))
-    look.holds?.superseded = (
+    updateActiveList(cron, jobs, &status, &context)
+    context.holds?.parts = Array(jobs.suffix(1))
+    context.holds?.superseded = (
       jobs.filter {
         $0.status.hasFailed && isOutdated($0.spec, cron.spec.jobTemplate.spec)
       }, cron.spec.jobTemplate.spec.template
     )
-    if cron.spec.suspend == true { look.holds?.suspended() }
+    if cron.spec.suspend == true { context.holds?.suspended() }
     if !cron.metadata.isBeingDeleted, cron.spec.suspend != true {
-      run(cron, jobs, &status, &look)
+      startDueJob(cron, jobs, &status, &context)
     }
-    look.updateStatus(of: cron, \.status, to: status)
+    context.updateStatus(of: cron, \.status, to: status)
   }
 
   // MARK: Finished Jobs
@@ -35,34 +35,35 @@ enum CronJobController {
   }
 
   private static func clearHistory(
-    _ cron: Object<CronJob>, _ jobs: [Object<Job>], _ look: inout Reconciliation
+    _ cron: Object<CronJob>, _ jobs: [Object<Job>], _ context: inout Reconciliation
   ) {
-    for (field, limit, isKept) in [
+    for (field, limit, hasOutcome) in [
       ("successfulJobsHistoryLimit", cron.spec.successfulJobsHistoryLimit, \JobStatus.isComplete),
       ("failedJobsHistoryLimit", cron.spec.failedJobsHistoryLimit, \JobStatus.hasFailed),
     ] {
       guard let limit else { continue }
-      let ended = jobs.filter { $0.status[keyPath: isKept] && !$0.metadata.isBeingDeleted }
+      let ended = jobs.filter { $0.status[keyPath: hasOutcome] && !$0.metadata.isBeingDeleted }
         .sorted {
           ($0.status.startTime?.unixSeconds ?? 0) < ($1.status.startTime?.unixSeconds ?? 0)
         }
       if ended.count >= limit, cron.status.lastScheduleTime != nil {
-        look.holds?.limitsHistory(field, to: limit)
+        context.holds?.limitsHistory(field, to: limit)
       }
       for job in ended.dropLast(Int(max(0, limit))) {
-        look.delete(job, kind: Catalog.jobs, propagation: .background)
-        look.because(
+        context.delete(job, kind: Catalog.jobs, propagation: .background)
+        context.because(
           Text(
             "\(cron.title) has \(field): \(limit), so its oldest finished Job goes.",
             "\(cron.title) 的 \(field) 是 \(limit)，因此最早结束的 Job 被删除。"))
-        look.event(cron, "SuccessfulDelete", "Deleted job \(job.name)")
+        context.event(cron, "SuccessfulDelete", "Deleted job \(job.name)")
       }
     }
   }
 
-  private static func noteJobs(
+  /// Updates `status.active` and `lastSuccessfulTime` from the CronJob's Jobs.
+  private static func updateActiveList(
     _ cron: Object<CronJob>, _ jobs: [Object<Job>], _ status: inout CronJobStatus,
-    _ look: inout Reconciliation
+    _ context: inout Reconciliation
   ) {
     for job in jobs {
       let isListed = status.active.contains { $0.uid == job.uid }
@@ -72,12 +73,12 @@ enum CronJobController {
         }
         guard isListed else { continue }
         status.active.removeAll { $0.uid == job.uid }
-        look.event(
+        context.event(
           cron, "SawCompletedJob",
           "Saw completed job: \(job.name), condition: \(job.status.isComplete ? "Complete" : "Failed")"
         )
       } else if !isListed, !isScheduled(job, by: cron) {
-        look.event(
+        context.event(
           cron, "UnexpectedJob",
           "Saw a job that the controller did not create or forgot: \(job.name)", isWarning: true)
       } else if !isListed {
@@ -87,13 +88,14 @@ enum CronJobController {
       }
     }
     for reference in status.active where !jobs.contains(where: { $0.uid == reference.uid }) {
-      look.event(
+      context.event(
         cron, "MissingJob", "Active job went missing: \(reference.name)")
       status.active.removeAll { $0.uid == reference.uid }
     }
   }
 
-  /// False for a Job that only names the CronJob as its owner, as one from `kubectl create job --from` does.
+  /// False for a Job that only names the CronJob as its owner, as one from `kubectl create job
+  /// --from` does.
   private static func isScheduled(_ job: Object<Job>, by cron: Object<CronJob>) -> Bool {
     guard let text = job.metadata.annotations[scheduledTime],
       let time = try? Time(tree: .string(text))
@@ -103,17 +105,17 @@ enum CronJobController {
 
   // MARK: Jobs that are due
 
-  private static func run(
+  private static func startDueJob(
     _ cron: Object<CronJob>, _ jobs: [Object<Job>], _ status: inout CronJobStatus,
-    _ look: inout Reconciliation
+    _ context: inout Reconciliation
   ) {
-    guard let schedule = schedule(of: cron, &look) else { return }
-    let now = look.now.unixSeconds
-    if let next = schedule.next(after: now) { look.again(after: .seconds(next - now)) }
-    look.holds?.plan(cron, schedule, now: now)
-    guard let due = due(cron, schedule, now, &look) else { return }
+    guard let schedule = schedule(of: cron, &context) else { return }
+    let now = context.now.unixSeconds
+    if let next = schedule.next(after: now) { context.again(after: .seconds(next - now)) }
+    context.holds?.plan(cron, schedule, now: now)
+    guard let due = due(cron, schedule, now, &context) else { return }
     if let deadline = cron.spec.startingDeadlineSeconds, due +| deadline < now {
-      look.event(
+      context.event(
         cron, "MissSchedule",
         "Missed scheduled time to start a job: \(Time(unixSeconds: due).tree.string ?? "")",
         isWarning: true)
@@ -127,40 +129,40 @@ enum CronJobController {
     }
     let running = jobs.filter { !$0.status.isFinished && isScheduled($0, by: cron) }
     if cron.spec.concurrencyPolicy == "Forbid", let active = running.first {
-      look.holds?.forbid(cron, active, look.cache)
-      look.event(
+      context.holds?.forbid(cron, active, context.cache)
+      context.event(
         cron, "JobAlreadyActive",
         "Not starting job because prior execution is running and concurrency policy is Forbid")
       return
     }
     if cron.spec.concurrencyPolicy == "Replace" {
       for old in running {
-        look.delete(old, kind: Catalog.jobs, propagation: .background)
-        look.because(
+        context.delete(old, kind: Catalog.jobs, propagation: .background)
+        context.because(
           Text(
             "The next run is due, and concurrencyPolicy is Replace.",
             "下一次调度时间已到，而 concurrencyPolicy 是 Replace。"))
-        look.event(cron, "SuccessfulDelete", "Deleted job \(old.name)")
+        context.event(cron, "SuccessfulDelete", "Deleted job \(old.name)")
         status.active.removeAll { $0.uid == old.uid }
       }
     }
-    look.create(job)
-    look.because(
+    context.create(job)
+    context.because(
       Text(
         "The schedule \"\(cron.spec.schedule)\" of \(cron.title) is due.",
         "\(cron.title) 的调度时间（\(cron.spec.schedule)）已到。"))
-    look.noteAction("The schedule of \(cron.name) is due.", "\(cron.name) 的调度时间已到。")
+    context.noteAction("The schedule of \(cron.name) is due.", "\(cron.name) 的调度时间已到。")
     status.lastScheduleTime = Time(unixSeconds: due)
   }
 
   private static func schedule(
-    of cron: Object<CronJob>, _ look: inout Reconciliation
+    of cron: Object<CronJob>, _ context: inout Reconciliation
   ) -> CronSchedule? {
     do throws(CronError) {
       var schedule = try CronSchedule(parsing: cron.spec.schedule)
       if let zone = cron.spec.timeZone {
         guard let offset = TimeZoneOffsets.seconds(of: zone) else {
-          look.event(
+          context.event(
             cron, "UnknownTimeZone", "invalid timeZone: \(zone): unknown time zone \(zone)",
             isWarning: true)
           return nil
@@ -169,7 +171,7 @@ enum CronJobController {
       }
       return schedule
     } catch {
-      look.event(
+      context.event(
         cron, "UnparseableSchedule", "unparseable schedule: \(cron.spec.schedule) : \(error)",
         isWarning: true)
       return nil
@@ -178,7 +180,7 @@ enum CronJobController {
 
   /// The latest scheduled time that has passed since the last Job; nil when there is none.
   private static func due(
-    _ cron: Object<CronJob>, _ schedule: CronSchedule, _ now: Int64, _ look: inout Reconciliation
+    _ cron: Object<CronJob>, _ schedule: CronSchedule, _ now: Int64, _ context: inout Reconciliation
   ) -> Int64? {
     var earliest =
       cron.status.lastScheduleTime?.unixSeconds ?? cron.metadata.creationTimestamp?.unixSeconds
@@ -194,7 +196,7 @@ enum CronJobController {
       missed += 1
     }
     if missed > 100 {
-      look.event(
+      context.event(
         cron, "TooManyMissedTimes",
         "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew",
         isWarning: true)
@@ -240,21 +242,21 @@ enum CronJobController {
 
 /// Deletes Jobs that ended long enough ago (`pkg/controller/ttlafterfinished`).
 enum TTLAfterFinishedController {
-  static func reconcile(_ look: inout Reconciliation) {
-    guard let job = look.cache.get(Job.self, look.key), !job.metadata.isBeingDeleted,
+  static func reconcile(_ context: inout Reconciliation) {
+    guard let job = context.cache.get(Job.self, context.key), !job.metadata.isBeingDeleted,
       let lifetime = job.spec.ttlSecondsAfterFinished, job.status.isFinished
     else { return }
     let end =
       job.status.completionTime ?? job.status.condition("Failed")?.lastTransitionTime
-      ?? Time(look.now)
-    let left = end.unixSeconds +| Int64(lifetime) -| look.now.unixSeconds
-    if left > 0 { return look.again(after: .seconds(left)) }
-    look.delete(job, kind: Catalog.jobs, propagation: .foreground)
-    look.because(
+      ?? Time(context.now)
+    let secondsLeft = end.unixSeconds +| Int64(lifetime) -| context.now.unixSeconds
+    if secondsLeft > 0 { return context.again(after: .seconds(secondsLeft)) }
+    context.delete(job, kind: Catalog.jobs, propagation: .foreground)
+    context.because(
       Text(
         "\(job.title) has finished, and its ttlSecondsAfterFinished: \(lifetime) has expired.",
         "\(job.title) 已结束，且 ttlSecondsAfterFinished（\(lifetime) 秒）已到期。"))
-    look.noteAction(
+    context.noteAction(
       "\(job.name) ended \(lifetime) seconds ago and is deleted.",
       "\(job.name) 已结束 \(lifetime) 秒，被删除。")
   }

@@ -5,9 +5,12 @@ import Resources
 import Simulation
 import Tree
 
-/// The pods of one DaemonSet by node, and what they add up to.
+/// One DaemonSet's pods by node, and the totals for its status.
+///
+/// Events mark nodes, and a reconcile visits only the marked ones, so its cost does not grow with
+/// the cluster.
 struct DaemonFleet: Sendable {
-  /// One node's contribution to the DaemonSet's status.
+  /// The counts in a DaemonSet's status, for one node or summed over all nodes.
   struct Tally: Hashable, Sendable {
     var desired: Int32 = 0
     var current: Int32 = 0
@@ -26,28 +29,28 @@ struct DaemonFleet: Sendable {
     }
   }
 
-  private struct Site: Sendable {
+  private struct NodeState: Sendable {
     /// Oldest first.
     var pods: [Object<Pod>] = []
     var tally = Tally()
   }
 
-  private var sites = PagedDictionary<String, Site>()
+  private var nodeStates = PagedDictionary<String, NodeState>()
   private var marked = PagedSet<String>()
   private var toVisit = Deque<String>()
-  /// Nodes whose pod may be of an old template, in the order in which they are to be updated.
+  /// Nodes whose pod may have an old template, in update order.
   private var toUpdate = Deque<String>()
-  /// How many pods there are of each template but the newest.
+  /// The number of pods with each revision hash, including the current one.
   private(set) var oldHashes: [String: Int] = [:]
   /// Nodes whose pod is ready and not yet available.
-  private var ripening: [String] = []
+  private var awaitingAvailability: [String] = []
   private(set) var tally = Tally()
   private var template = PodTemplate()
   private var hash = ""
   private var minReadySeconds: Int32 = 0
 
   /// The pods on the nodes that the next reconcile visits.
-  var markedPods: [Object<Pod>] { toVisit.flatMap { sites[$0]?.pods ?? [] } }
+  var markedPods: [Object<Pod>] { toVisit.flatMap { nodeStates[$0]?.pods ?? [] } }
 
   // MARK: Inputs
 
@@ -56,23 +59,25 @@ struct DaemonFleet: Sendable {
     toVisit.append(node)
   }
 
+  /// Removes the stored version of a pod, stores this version if `isKept` is true, and marks the
+  /// pod's node.
   mutating func set(_ pod: Object<Pod>, isKept: Bool) {
     let node = NodeFit.target(of: pod)
     guard !node.isEmpty else { return }
-    var site = sites[node] ?? Site()
-    if let place = site.pods.firstIndex(where: { $0.uid == pod.uid }) {
-      count(site.pods[place], sign: -1)
-      site.pods.remove(at: place)
+    var nodeState = nodeStates[node] ?? NodeState()
+    if let index = nodeState.pods.firstIndex(where: { $0.uid == pod.uid }) {
+      count(nodeState.pods[index], sign: -1)
+      nodeState.pods.remove(at: index)
     }
     if isKept {
       count(pod, sign: 1)
       let created = pod.metadata.creationTimestamp?.unixSeconds ?? 0
-      let place =
-        site.pods.firstIndex { ($0.metadata.creationTimestamp?.unixSeconds ?? 0) > created }
-        ?? site.pods.count
-      site.pods.insert(pod, at: place)
+      let index =
+        nodeState.pods.firstIndex { ($0.metadata.creationTimestamp?.unixSeconds ?? 0) > created }
+        ?? nodeState.pods.count
+      nodeState.pods.insert(pod, at: index)
     }
-    sites[node] = site
+    nodeStates[node] = nodeState
     mark(node)
   }
 
@@ -89,10 +94,11 @@ struct DaemonFleet: Sendable {
     oldHashes[hash] = count > 0 ? count : nil
   }
 
-  /// Marks every node for reconciling when the template or `minReadySeconds` has changed.
+  /// Marks the nodes that are waiting for availability, or every node if the template or
+  /// `minReadySeconds` has changed.
   mutating func adjust(to set: Object<DaemonSet>, hash: String, _ cache: ClusterCache) {
-    for node in ripening { mark(node) }
-    ripening = []
+    for node in awaitingAvailability { mark(node) }
+    awaitingAvailability = []
     let hasSameTemplate: Bool = template == set.spec.template && self.hash == hash
     if hasSameTemplate, minReadySeconds == set.spec.minReadySeconds { return }
     minReadySeconds = set.spec.minReadySeconds
@@ -107,44 +113,44 @@ struct DaemonFleet: Sendable {
 
   // MARK: Nodes
 
-  /// Brings every marked node in order, and returns their names.
-  mutating func visit(_ set: Object<DaemonSet>, hash: String, _ look: inout Reconciliation)
+  /// Reconciles every marked node, and returns their names.
+  mutating func visit(_ set: Object<DaemonSet>, hash: String, _ context: inout Reconciliation)
     -> [String]
   {
     let names = Array(toVisit)
     while let name = toVisit.popFirst() {
       marked.remove(name)
-      visit(name, set, hash, &look)
+      visit(name, set, hash, &context)
     }
-    if !ripening.isEmpty { look.again(after: .seconds(1)) }
+    if !awaitingAvailability.isEmpty { context.again(after: .seconds(1)) }
     return names
   }
 
   private mutating func visit(
-    _ name: String, _ set: Object<DaemonSet>, _ hash: String, _ look: inout Reconciliation
+    _ name: String, _ set: Object<DaemonSet>, _ hash: String, _ context: inout Reconciliation
   ) {
-    var site = sites[name] ?? Site()
-    let node = look.cache.get(Node.self, ObjectKey("", name))
+    var nodeState = nodeStates[name] ?? NodeState()
+    let node = context.cache.get(Node.self, ObjectKey("", name))
     let verdict = node.map { DaemonPods.verdict(set, $0) } ?? (run: false, stay: false)
     var new = Tally()
     if verdict.run { new.desired = 1 }
-    if verdict.run, site.pods.isEmpty {
-      look.create(DaemonPods.pod(of: set, on: name, hash: hash))
-      look.because(
+    if verdict.run, nodeState.pods.isEmpty {
+      context.create(DaemonPods.pod(of: set, on: name, hash: hash))
+      context.because(
         Text(
           "\(set.title) runs a pod on every node that it selects and tolerates, and \(name) has none.",
           "\(set.title) 要在每个被选中且污点可容忍的节点上运行一个 Pod，而 \(name) 上还没有。"))
-      look.noteAction(
+      context.noteAction(
         "\(set.name) has no pod on \(name) yet and creates one.",
         "\(set.name) 在 \(name) 上还没有 Pod，创建一个。")
     }
-    if !site.pods.isEmpty {
+    if !nodeState.pods.isEmpty {
       if verdict.stay {
-        prune(site.pods, set, name, &look)
+        prune(nodeState.pods, set, name, &context)
       } else if node != nil {
-        for pod in site.pods where !pod.metadata.isBeingDeleted {
-          remove(pod, &look)
-          look.because(
+        for pod in nodeState.pods where !pod.metadata.isBeingDeleted {
+          remove(pod, &context)
+          context.because(
             node.map { NodeFit.fits(set.spec.template.spec, $0) } == true
               ? Text(
                 "\(set.title) does not tolerate a NoExecute taint of \(name).",
@@ -154,12 +160,12 @@ struct DaemonFleet: Sendable {
                 "\(name) 不再满足 \(set.title) 的 nodeSelector 或 nodeAffinity。"))
         }
       }
-      count(site.pods, verdict.run, set, hash, name, &new, look.now.unixSeconds)
+      count(nodeState.pods, verdict.run, set, hash, name, &new, context.now.unixSeconds)
     }
-    tally.add(site.tally, sign: -1)
+    tally.add(nodeState.tally, sign: -1)
     tally.add(new, sign: 1)
-    site.tally = new
-    sites[name] = site.pods.isEmpty && node == nil ? nil : site
+    nodeState.tally = new
+    nodeStates[name] = nodeState.pods.isEmpty && node == nil ? nil : nodeState
   }
 
   private mutating func count(
@@ -173,49 +179,52 @@ struct DaemonFleet: Sendable {
     if pod.metadata.labels[Revisions.label] == hash { new.updated = 1 }
     switch pod.secondsToAvailable(set.spec.minReadySeconds, now: now) {
     case 0?: new.available = 1
-    case .some: ripening.append(name)
+    case .some: awaitingAvailability.append(name)
     case nil: break
     }
   }
 
-  /// Ended pods make room for new ones; of several the oldest stays.
+  /// Deletes a node's terminated pods so that they are replaced, and all but the oldest of its
+  /// other pods.
   private func prune(
-    _ pods: [Object<Pod>], _ set: Object<DaemonSet>, _ node: String, _ look: inout Reconciliation
+    _ pods: [Object<Pod>], _ set: Object<DaemonSet>, _ node: String, _ context: inout Reconciliation
   ) {
-    var hasOne = false
+    var hasKeptPod = false
     for pod in pods where !pod.metadata.isBeingDeleted {
       switch pod.status.phase {
       case "Failed":
-        look.event(
+        context.event(
           set, "FailedDaemonPod",
           "Found failed daemon pod \(pod.key.text) on node \(node), will try to kill it",
           isWarning: true)
-        remove(pod, &look)
+        remove(pod, &context)
       case "Succeeded":
-        look.event(
+        context.event(
           set, "SucceededDaemonPod",
           "Found succeeded daemon pod \(pod.key.text) on node \(node), will try to delete it")
-        remove(pod, &look)
+        remove(pod, &context)
       default:
-        if hasOne { remove(pod, &look) }
-        hasOne = true
+        if hasKeptPod { remove(pod, &context) }
+        hasKeptPod = true
       }
     }
   }
 
-  private func remove(_ pod: Object<Pod>, _ look: inout Reconciliation) {
-    look.delete(pod, kind: Catalog.pods)
+  private func remove(_ pod: Object<Pod>, _ context: inout Reconciliation) {
+    context.delete(pod, kind: Catalog.pods)
   }
 
   // MARK: Updating
 
-  /// Takes away pods of an old template, as many as may be missing at a time.
+  /// Deletes pods with an old template, as far as `maxUnavailable` allows.
+  ///
+  /// - Parameter changed: the nodes that this reconcile has visited.
   mutating func roll(
-    _ set: Object<DaemonSet>, hash: String, changed: [String], _ look: inout Reconciliation
+    _ set: Object<DaemonSet>, hash: String, changed: [String], _ context: inout Reconciliation
   ) {
     guard set.spec.updateStrategy.type == "RollingUpdate", !toUpdate.isEmpty else { return }
-    let most = set.spec.updateStrategy.rollingUpdate?.maxUnavailable
-    let limit = max(1, most?.count(of: tally.desired) ?? 1)
+    let maxUnavailable = set.spec.updateStrategy.rollingUpdate?.maxUnavailable
+    let limit = max(1, maxUnavailable?.count(of: tally.desired) ?? 1)
     var budget = limit -| (tally.desired -| tally.available)
     var waiting = Deque<String>()
     let rationale = Rationale(reason: {
@@ -224,12 +233,12 @@ struct DaemonFleet: Sendable {
         "Pod 模板已修改，maxUnavailable 允许 \(set.title) 每次替换 \(limit) 个 Pod。")
     })
     while let name = toUpdate.popFirst() {
-      let pods = sites[name]?.pods ?? []
+      let pods = nodeStates[name]?.pods ?? []
       guard let old = pods.first(where: { $0.metadata.labels[Revisions.label] != hash }) else {
         continue
       }
       let isAvailable =
-        old.secondsToAvailable(set.spec.minReadySeconds, now: look.now.unixSeconds) == 0
+        old.secondsToAvailable(set.spec.minReadySeconds, now: context.now.unixSeconds) == 0
       if old.metadata.isBeingDeleted {
         // The pod is about to be unavailable, though it still counts as available.
         if isAvailable { budget -= 1 }
@@ -242,17 +251,18 @@ struct DaemonFleet: Sendable {
         break
       }
       if isAvailable { budget -= 1 }
-      remove(old, &look)
-      look.explain(rationale)
+      remove(old, &context)
+      context.explain(rationale)
       waiting.append(name)
     }
-    // An old pod that is unavailable uses up the budget, so it cannot wait for its turn.
+    // An unready old pod is replaced out of order, because it uses up the budget and would block
+    // the update.
     let handled = Set(waiting)
-    for name in changed where !handled.contains(name) && sites[name]?.tally.desired == 1 {
-      for pod in sites[name]?.pods ?? []
+    for name in changed where !handled.contains(name) && nodeStates[name]?.tally.desired == 1 {
+      for pod in nodeStates[name]?.pods ?? []
       where pod.isActive && !pod.isReady && pod.metadata.labels[Revisions.label] != hash {
-        remove(pod, &look)
-        look.explain(rationale)
+        remove(pod, &context)
+        context.explain(rationale)
       }
     }
     for name in waiting.reversed() { toUpdate.prepend(name) }

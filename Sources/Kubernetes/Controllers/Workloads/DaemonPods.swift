@@ -4,7 +4,8 @@ import Tree
 
 /// The spec and placement of a DaemonSet's pods.
 enum DaemonPods {
-  /// Decides whether a pod should run on a node, and whether an existing one may stay (`NodeShouldRunDaemonPod`).
+  /// Decides whether a pod should run on a node, and whether an existing one may stay
+  /// (`NodeShouldRunDaemonPod`).
   static func verdict(_ set: Object<DaemonSet>, _ node: Object<Node>) -> (run: Bool, stay: Bool) {
     guard let taints = obstacles(to: set.spec.template.spec, on: node) else {
       return (false, false)
@@ -12,7 +13,8 @@ enum DaemonPods {
     return (taints.isEmpty, !taints.contains { $0.effect == "NoExecute" })
   }
 
-  /// The taints that keep a pod off a node; nil if the pod does not select the node.
+  /// The untolerated taints that keep a daemon pod off a node; nil if the pod's node name, selector
+  /// or affinity excludes the node.
   static func obstacles(to spec: PodSpec, on node: Object<Node>) -> [Taint]? {
     guard ["", node.name].contains(spec.nodeName), NodeFit.fits(spec, node) else { return nil }
     let tolerations = tolerations(of: spec)
@@ -61,7 +63,8 @@ enum DaemonPods {
     return Object(metadata, pod)
   }
 
-  /// The template's affinity with the node's name in place of the nodes that it named.
+  /// The template's affinity, with its required node affinity replaced by a match on the node's
+  /// name.
   private static func affinity(_ affinity: Affinity?, _ node: String) -> Affinity {
     var requirement = NodeSelectorRequirement()
     requirement.key = "metadata.name"

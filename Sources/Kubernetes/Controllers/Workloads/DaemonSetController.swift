@@ -6,17 +6,20 @@ import Tree
 
 /// Keeps one pod of each DaemonSet on every node that fits (`pkg/controller/daemon`).
 ///
-/// A reconcile handles only the changes since the last one: node and pod events mark the nodes to revisit.
+/// A reconcile handles only the changes since the last one: node and pod events mark the nodes to
+/// revisit.
 package struct DaemonSetController: Sendable {
+  /// The state of each DaemonSet, by UID.
   var fleets: [String: DaemonFleet] = [:]
-  /// UIDs in order of appearance, so that runs are equal.
+  /// The DaemonSets in order of appearance, so that iteration is deterministic.
   private var order: [(uid: String, key: ObjectKey)] = []
 
   package init() {}
 
   // MARK: Inputs
 
-  /// A node came, went, or got other labels or taints: the DaemonSets that have to look at it.
+  /// Returns the DaemonSets to reconcile after a node is added or deleted, or its labels or spec
+  /// change.
   mutating func observe(_ old: Object<Node>?, _ new: Object<Node>?) -> [ObjectKey] {
     guard let node = new ?? old else { return [] }
     if let old, let new, old.metadata.labels == new.metadata.labels, old.body.spec == new.body.spec
@@ -41,6 +44,8 @@ package struct DaemonSetController: Sendable {
     }
   }
 
+  /// Returns the events for a response. After a failed request, marks the pod's node so that the
+  /// retry visits it.
   mutating func answered(
     _ request: Request, _ response: Response, _ key: ObjectKey, _ cache: ClusterCache
   ) -> [EventDraft] {
@@ -62,51 +67,53 @@ package struct DaemonSetController: Sendable {
 
   // MARK: Reconciling
 
-  mutating func reconcile(_ look: inout Reconciliation) {
-    guard let set = look.cache.get(DaemonSet.self, look.key) else {
-      for entry in order where entry.key == look.key { fleets[entry.uid] = nil }
-      order.removeAll { $0.key == look.key }
+  mutating func reconcile(_ context: inout Reconciliation) {
+    guard let set = context.cache.get(DaemonSet.self, context.key) else {
+      for entry in order where entry.key == context.key { fleets[entry.uid] = nil }
+      order.removeAll { $0.key == context.key }
       return
     }
-    if fleets[set.uid] == nil { enlist(set, look.cache) }
+    if fleets[set.uid] == nil { startTracking(set, context.cache) }
     guard !set.metadata.isBeingDeleted, var fleet = fleets[set.uid] else { return }
-    if claimPods(of: set, among: fleet.markedPods, &look) { return }
-    let revisions = Revisions.all(of: set, look.cache)
+    if claimPods(of: set, among: fleet.markedPods, &context) { return }
+    let revisions = Revisions.all(of: set, context.cache)
     guard
       let revision = Revisions.current(
-        set, set.spec.template, collisions: set.status.collisionCount, revisions, &look)
+        set, set.spec.template, collisions: set.status.collisionCount, revisions, &context)
     else { return }
     let hash = revision.metadata.labels[Revisions.label] ?? ""
-    look.holds?.count(set, hash: hash, look.cache)
-    fleet.adjust(to: set, hash: hash, look.cache)
+    context.holds?.count(set, hash: hash, context.cache)
+    fleet.adjust(to: set, hash: hash, context.cache)
+    // Drop the stored copy, so that the writes below do not copy the fleet's storage.
     fleets[set.uid] = nil
-    let changed: [String] = fleet.visit(set, hash: hash, &look)
-    fleet.roll(set, hash: hash, changed: changed, &look)
+    let changed: [String] = fleet.visit(set, hash: hash, &context)
+    fleet.roll(set, hash: hash, changed: changed, &context)
     fleets[set.uid] = fleet
     let inUse = fleet.oldHashes
     Revisions.prune(
       revisions, limit: set.spec.revisionHistoryLimit ?? 10,
       inUse: { $0.uid == revision.uid || inUse[$0.metadata.labels[Revisions.label] ?? ""] != nil },
-      &look)
-    writeStatus(set, fleet.tally, &look)
+      &context)
+    writeStatus(set, fleet.tally, &context)
   }
 
-  /// Adopts pods and releases changed ones by their labels. Returns true if any pod changes its owner.
+  /// Adopts matching pods, and releases those in `changed` that no longer match. Returns true if
+  /// any pod changes its owner.
   private func claimPods(
-    of set: Object<DaemonSet>, among changed: [Object<Pod>], _ look: inout Reconciliation
+    of set: Object<DaemonSet>, among changed: [Object<Pod>], _ context: inout Reconciliation
   ) -> Bool {
     guard let selector = set.spec.selector?.requirements else { return false }
-    for pod in look.cache.strayPods(in: set.namespace)
+    for pod in context.cache.strayPods(in: set.namespace)
     where !pod.metadata.isBeingDeleted && selector.matches(pod.metadata.labels) {
-      look.adopt(pod: pod, by: set)
+      context.adopt(pod: pod, by: set)
     }
     for pod in changed where !selector.matches(pod.metadata.labels) {
-      look.release(pod: pod, from: set)
+      context.release(pod: pod, from: set)
     }
-    return !look.requests.isEmpty
+    return !context.requests.isEmpty
   }
 
-  private mutating func enlist(_ set: Object<DaemonSet>, _ cache: ClusterCache) {
+  private mutating func startTracking(_ set: Object<DaemonSet>, _ cache: ClusterCache) {
     var fleet = DaemonFleet()
     for pod in cache.managed(Pod.self, by: set.uid) { fleet.set(pod, isKept: true) }
     fleets[set.uid] = fleet
@@ -115,7 +122,7 @@ package struct DaemonSetController: Sendable {
   }
 
   private func writeStatus(
-    _ set: Object<DaemonSet>, _ tally: DaemonFleet.Tally, _ look: inout Reconciliation
+    _ set: Object<DaemonSet>, _ tally: DaemonFleet.Tally, _ context: inout Reconciliation
   ) {
     var status = set.status
     status.observedGeneration = set.metadata.generation
@@ -126,6 +133,6 @@ package struct DaemonSetController: Sendable {
     status.updatedNumberScheduled = tally.updated
     status.numberAvailable = tally.available
     status.numberUnavailable = tally.desired - tally.available
-    look.updateStatus(of: set, \.status, to: status)
+    context.updateStatus(of: set, \.status, to: status)
   }
 }

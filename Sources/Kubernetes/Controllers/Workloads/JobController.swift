@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// Runs each Job's pods until enough have ended well or too many have failed (`pkg/controller/job`).
+/// Runs each Job's pods until enough have succeeded or too many have failed (`pkg/controller/job`).
 enum JobController {
   static let finalizer = "batch.kubernetes.io/job-tracking"
 
@@ -19,7 +19,7 @@ enum JobController {
     var isSuspended: Bool { spec.suspend == true }
     var isIndexed: Bool { spec.completionMode == "Indexed" }
     var active: [Object<Pod>] { pods.filter(\.isActive) }
-    /// Counted and about to be counted.
+    /// The number of succeeded pods, including those still in `uncountedTerminatedPods`.
     var succeeded: Int32 {
       status.succeeded +| Int32(status.uncountedTerminatedPods?.succeeded.count ?? 0)
     }
@@ -28,137 +28,147 @@ enum JobController {
     }
   }
 
-  static func reconcile(_ look: inout Reconciliation) {
-    guard let job = look.cache.get(Job.self, look.key), job.spec.rest["managedBy"] == nil else {
+  static func reconcile(_ context: inout Reconciliation) {
+    guard let job = context.cache.get(Job.self, context.key), job.spec.rest["managedBy"] == nil
+    else {
       return
     }
-    var scene = Scene(
-      job: job, pods: look.cache.managed(Pod.self, by: job.uid), status: job.status, now: look.now)
-    look.holds?.count(scene, look.cache)
+    var state = Scene(
+      job: job, pods: context.cache.managed(Pod.self, by: job.uid), status: job.status,
+      now: context.now)
+    context.holds?.count(state, context.cache)
     if job.status.isFinished {
-      // Pods that end late still lose their finalizer.
-      JobTracking.track(&scene, &look)
-      countActive(&scene)
-      return writeStatus(scene, &look)
+      // Pods that terminate after the Job has finished must still lose their finalizer.
+      JobTracking.track(&state, &context)
+      countActive(&state)
+      return writeStatus(state, &context)
     }
-    if scene.status.startTime == nil, !scene.isSuspended { scene.status.startTime = Time(look.now) }
-    JobTracking.track(&scene, &look)
-    if !job.metadata.isBeingDeleted { advance(&scene, &look) }
-    countActive(&scene)
-    writeStatus(scene, &look)
+    if state.status.startTime == nil, !state.isSuspended {
+      state.status.startTime = Time(context.now)
+    }
+    JobTracking.track(&state, &context)
+    if !job.metadata.isBeingDeleted { advance(&state, &context) }
+    countActive(&state)
+    writeStatus(state, &context)
   }
 
-  private static func advance(_ scene: inout Scene, _ look: inout Reconciliation) {
-    if let rule = scene.metSuccessRule, scene.status.condition("FailureTarget") == nil {
-      return complete(&scene, "SuccessPolicy", "Matched rules at index \(rule)", &look)
+  private static func advance(_ state: inout Scene, _ context: inout Reconciliation) {
+    if let rule = state.metSuccessRule, state.status.condition("FailureTarget") == nil {
+      return complete(&state, "SuccessPolicy", "Matched rules at index \(rule)", &context)
     }
-    if let failure = failure(of: scene) { return fail(&scene, failure, &look) }
-    if isComplete(scene) {
+    if let failure = failure(of: state) { return fail(&state, failure, &context) }
+    if isComplete(state) {
       return complete(
-        &scene, "CompletionsReached", "Reached expected number of succeeded pods", &look)
+        &state, "CompletionsReached", "Reached expected number of succeeded pods", &context)
     }
-    suspendOrResume(&scene, &look)
-    if scene.isSuspended {
-      for pod in scene.active {
-        JobTracking.dismiss(pod, &look)
-        look.because(Text("A suspended Job deletes its running pods.", "Job 挂起时会删除正在运行的 Pod。"))
+    suspendOrResume(&state, &context)
+    if state.isSuspended {
+      for pod in state.active {
+        JobTracking.dismiss(pod, &context)
+        context.because(Text("A suspended Job deletes its running pods.", "Job 挂起时会删除正在运行的 Pod。"))
       }
       return
     }
-    JobPods.manage(scene, &look)
-    if let deadline = scene.spec.activeDeadlineSeconds, let start = scene.status.startTime {
-      look.again(after: .seconds(max(0, start.unixSeconds +| deadline -| look.now.unixSeconds)))
+    JobPods.manage(state, &context)
+    if let deadline = state.spec.activeDeadlineSeconds, let start = state.status.startTime {
+      context.again(
+        after: .seconds(max(0, start.unixSeconds +| deadline -| context.now.unixSeconds)))
     }
   }
 
-  // MARK: The end
+  // MARK: Failure and completion
 
-  private static func failure(of scene: Scene) -> (reason: String, message: String)? {
-    if let condition = scene.status.condition("FailureTarget"), condition.status == "True" {
+  private static func failure(of state: Scene) -> (reason: String, message: String)? {
+    if let condition = state.status.condition("FailureTarget"), condition.status == "True" {
       return (condition.reason, condition.message)
     }
-    if let failure = scene.failureByPolicy { return failure }
-    let limit = scene.spec.backoffLimit ?? 6
+    if let failure = state.failureByPolicy { return failure }
+    let limit = state.spec.backoffLimit ?? 6
     // With OnFailure the kubelet restarts containers in place; those restarts count as well.
     let restarts =
-      scene.spec.template.spec.restartPolicy == "OnFailure"
-      ? scene.active.reduce(Int32(0)) { sum, pod in
+      state.spec.template.spec.restartPolicy == "OnFailure"
+      ? state.active.reduce(Int32(0)) { sum, pod in
         sum +| pod.status.containerStatuses.reduce(0) { $0 +| $1.restartCount }
       } : 0
-    if scene.failed > limit || restarts >= max(1, limit) {
+    if state.failed > limit || restarts >= max(1, limit) {
       return ("BackoffLimitExceeded", "Job has reached the specified backoff limit")
     }
-    if let deadline = scene.spec.activeDeadlineSeconds, let start = scene.status.startTime,
-      !scene.isSuspended, scene.now.unixSeconds -| start.unixSeconds >= deadline
+    if let deadline = state.spec.activeDeadlineSeconds, let start = state.status.startTime,
+      !state.isSuspended, state.now.unixSeconds -| start.unixSeconds >= deadline
     {
       return ("DeadlineExceeded", "Job was active longer than specified deadline")
     }
     return nil
   }
 
-  private static func isComplete(_ scene: Scene) -> Bool {
-    guard let completions = scene.spec.completions else {
-      return scene.succeeded > 0 && scene.active.isEmpty
+  private static func isComplete(_ state: Scene) -> Bool {
+    guard let completions = state.spec.completions else {
+      return state.succeeded > 0 && state.active.isEmpty
     }
-    return scene.succeeded >= completions
+    return state.succeeded >= completions
   }
 
+  /// Sets FailureTarget and deletes the active pods. Failed follows once no pod is active or
+  /// uncounted.
   private static func fail(
-    _ scene: inout Scene, _ why: (reason: String, message: String), _ look: inout Reconciliation
+    _ state: inout Scene, _ failure: (reason: String, message: String),
+    _ context: inout Reconciliation
   ) {
-    let time = Time(look.now)
-    scene.status.set("FailureTarget", "True", why.reason, why.message, at: time)
-    let active = scene.active
-    look.note(
-      "\(scene.job.name) fails with \(why.reason)", "\(scene.job.name) 因 \(why.reason) 失败",
-      behind: active.last ?? scene.pods.last { $0.status.phase == "Failed" })
-    for pod in active { look.delete(pod, kind: Catalog.pods) }
-    let isCounted = scene.status.uncountedTerminatedPods.map { $0.succeeded + $0.failed } ?? []
-    guard active.isEmpty, isCounted.isEmpty else { return }
-    scene.status.set("Failed", "True", why.reason, why.message, at: time)
-    look.event(scene.job, why.reason, why.message, isWarning: true)
+    let time = Time(context.now)
+    state.status.set("FailureTarget", "True", failure.reason, failure.message, at: time)
+    let active = state.active
+    context.note(
+      "\(state.job.name) fails with \(failure.reason)", "\(state.job.name) 因 \(failure.reason) 失败",
+      behind: active.last ?? state.pods.last { $0.status.phase == "Failed" })
+    for pod in active { context.delete(pod, kind: Catalog.pods) }
+    let uncounted = state.status.uncountedTerminatedPods.map { $0.succeeded + $0.failed } ?? []
+    guard active.isEmpty, uncounted.isEmpty else { return }
+    state.status.set("Failed", "True", failure.reason, failure.message, at: time)
+    context.event(state.job, failure.reason, failure.message, isWarning: true)
   }
 
+  /// Sets SuccessCriteriaMet and deletes the active pods. Complete follows once no pod is active or
+  /// uncounted.
   private static func complete(
-    _ scene: inout Scene, _ reason: String, _ message: String, _ look: inout Reconciliation
+    _ state: inout Scene, _ reason: String, _ message: String, _ context: inout Reconciliation
   ) {
-    let time = Time(look.now)
-    scene.status.set("SuccessCriteriaMet", "True", reason, message, at: time)
-    for pod in scene.active { JobTracking.dismiss(pod, &look) }
-    let isCounted = scene.status.uncountedTerminatedPods.map { $0.succeeded + $0.failed } ?? []
-    guard scene.active.isEmpty, isCounted.isEmpty else { return }
-    scene.status.set("Complete", "True", reason, message, at: time)
-    scene.status.completionTime = time
-    look.event(scene.job, "Completed", "Job completed")
+    let time = Time(context.now)
+    state.status.set("SuccessCriteriaMet", "True", reason, message, at: time)
+    for pod in state.active { JobTracking.dismiss(pod, &context) }
+    let uncounted = state.status.uncountedTerminatedPods.map { $0.succeeded + $0.failed } ?? []
+    guard state.active.isEmpty, uncounted.isEmpty else { return }
+    state.status.set("Complete", "True", reason, message, at: time)
+    state.status.completionTime = time
+    context.event(state.job, "Completed", "Job completed")
   }
 
-  private static func suspendOrResume(_ scene: inout Scene, _ look: inout Reconciliation) {
-    let time = Time(look.now)
-    let known = scene.status.condition("Suspended")
-    if scene.isSuspended, known?.status != "True" {
-      scene.status.set("Suspended", "True", "JobSuspended", "Job suspended", at: time)
-      scene.status.startTime = nil
-      look.event(scene.job, "Suspended", "Job suspended")
-    } else if !scene.isSuspended, known?.status == "True" {
-      scene.status.set("Suspended", "False", "JobResumed", "Job resumed", at: time)
-      scene.status.startTime = time
-      look.event(scene.job, "Resumed", "Job resumed")
+  private static func suspendOrResume(_ state: inout Scene, _ context: inout Reconciliation) {
+    let time = Time(context.now)
+    let existing = state.status.condition("Suspended")
+    if state.isSuspended, existing?.status != "True" {
+      state.status.set("Suspended", "True", "JobSuspended", "Job suspended", at: time)
+      state.status.startTime = nil
+      context.event(state.job, "Suspended", "Job suspended")
+    } else if !state.isSuspended, existing?.status == "True" {
+      state.status.set("Suspended", "False", "JobResumed", "Job resumed", at: time)
+      state.status.startTime = time
+      context.event(state.job, "Resumed", "Job resumed")
     }
   }
 
   // MARK: Status
 
-  private static func countActive(_ scene: inout Scene) {
-    let active = scene.active
-    scene.status.active = Int32(active.count)
-    scene.status.ready = Int32(active.filter { $0.status.isReady }.count)
-    scene.status.terminating = Int32(
-      scene.pods.filter { $0.metadata.isBeingDeleted && !$0.body.isTerminal }.count)
-    if scene.status.isFinished { scene.status.active = 0 }
+  private static func countActive(_ state: inout Scene) {
+    let active = state.active
+    state.status.active = Int32(active.count)
+    state.status.ready = Int32(active.filter { $0.status.isReady }.count)
+    state.status.terminating = Int32(
+      state.pods.filter { $0.metadata.isBeingDeleted && !$0.body.isTerminal }.count)
+    if state.status.isFinished { state.status.active = 0 }
   }
 
-  private static func writeStatus(_ scene: Scene, _ look: inout Reconciliation) {
-    look.updateStatus(of: scene.job, \.status, to: scene.status)
+  private static func writeStatus(_ state: Scene, _ context: inout Reconciliation) {
+    context.updateStatus(of: state.job, \.status, to: state.status)
   }
 
   static func answered(
@@ -170,7 +180,7 @@ enum JobController {
 }
 
 extension JobStatus {
-  /// Sets a condition; the time of transition moves only when the status does.
+  /// Adds a condition, or replaces it if its status has changed.
   mutating func set(
     _ type: String, _ status: String, _ reason: String, _ message: String, at time: Time
   ) {
@@ -181,9 +191,9 @@ extension JobStatus {
     condition.message = message
     condition.lastProbeTime = time
     condition.lastTransitionTime = time
-    guard let place = conditions.firstIndex(where: { $0.type == type }) else {
+    guard let index = conditions.firstIndex(where: { $0.type == type }) else {
       return conditions.append(condition)
     }
-    if conditions[place].status != status { conditions[place] = condition }
+    if conditions[index].status != status { conditions[index] = condition }
   }
 }

@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// How many pods a Job runs, and what they look like.
+/// Creates and deletes a Job's pods to match its parallelism and remaining completions.
 enum JobPods {
   static let indexAnnotation = "batch.kubernetes.io/job-completion-index"
 
@@ -12,35 +12,37 @@ enum JobPods {
     pod.metadata.annotations[indexAnnotation].flatMap { Int32($0) }
   }
 
-  static func manage(_ scene: JobController.Scene, _ look: inout Reconciliation) {
-    let active = Int32(scene.active.count)
-    let wanted = wanted(scene)
-    if active > wanted {
-      // The youngest pods that are not ready go first.
-      let ordered: [ScaleDown.Ranked] = scene.active.map {
+  static func manage(_ state: JobController.Scene, _ context: inout Reconciliation) {
+    let active = Int32(state.active.count)
+    let desiredActive = desiredActivePods(state)
+    if active > desiredActive {
+      // Unready pods are deleted first, and then the newest.
+      let ordered: [ScaleDown.Ranked] = state.active.map {
         (pod: $0, rank: PodRank($0, related: 0))
       }.sorted { ScaleDown.compareInJob($0.rank, $1.rank)?.isFirst ?? false }
       let order = ScaleDown(
-        owner: scene.job, controller: .job, ordered: ordered, count: Int(active -| wanted),
-        now: look.now.unixSeconds)
+        owner: state.job, controller: .job, ordered: ordered, count: Int(active -| desiredActive),
+        now: context.now.unixSeconds)
       for (index, pod) in order.victims.enumerated() {
-        JobTracking.dismiss(pod, &look)
-        look.explain(
+        JobTracking.dismiss(pod, &context)
+        context.explain(
           Rationale(
-            reason: { order.owner.wants(wanted, has: active) }, choice: { order.choice(of: index) })
+            reason: { order.owner.wants(desiredActive, has: active) },
+            choice: { order.choice(of: index) })
         )
       }
       return
     }
-    let ending = scene.pods.filter { $0.metadata.isBeingDeleted && !$0.body.isTerminal }
-    let held = scene.spec.podReplacementPolicy == "Failed" ? Int32(ending.count) : 0
-    let missing = min(500, wanted -| active -| held)
+    let terminating = state.pods.filter { $0.metadata.isBeingDeleted && !$0.body.isTerminal }
+    let awaitingReplacement =
+      state.spec.podReplacementPolicy == "Failed" ? Int32(terminating.count) : 0
+    let missing = min(500, desiredActive -| active -| awaitingReplacement)
     guard missing > 0 else { return }
-    let isPerIndex = scene.spec.backoffLimitPerIndex != nil
-    let delay = isPerIndex ? 0 : backOff(scene.pods, scene)
-    if delay > 0 { return look.again(after: .seconds(delay)) }
+    let isPerIndex = state.spec.backoffLimitPerIndex != nil
+    let delay = isPerIndex ? 0 : backOff(state.pods, state)
+    if delay > 0 { return context.again(after: .seconds(delay)) }
     let rationale = Rationale(reason: {
-      [job = scene.job, succeeded = scene.succeeded, failed = scene.failed] in
+      [job = state.job, succeeded = state.succeeded, failed = state.failed] in
       let done: String = "\(succeeded)/\(job.spec.completions ?? 1)"
       let limit: String =
         isPerIndex ? "backoffLimitPerIndex" : "backoffLimit: \(job.spec.backoffLimit ?? 6)"
@@ -52,56 +54,61 @@ enum JobPods {
           "\(job.title) has \(done) completions, and parallelism allows \(job.spec.parallelism ?? 1) at a time.",
           "\(job.title) 已完成 \(done)，parallelism 允许同时运行 \(job.spec.parallelism ?? 1) 个 Pod。")
     })
-    if scene.isIndexed {
-      for index in freeIndexes(scene, missing) {
-        let own = isPerIndex ? backOff(scene.pods.filter { Self.index(of: $0) == index }, scene) : 0
-        if own > 0 {
-          look.again(after: .seconds(own))
+    if state.isIndexed {
+      for index in freeIndexes(state, missing) {
+        let indexDelay =
+          isPerIndex ? backOff(state.pods.filter { Self.index(of: $0) == index }, state) : 0
+        if indexDelay > 0 {
+          context.again(after: .seconds(indexDelay))
         } else {
-          look.create(pod(of: scene.job, index: index))
-          look.explain(rationale)
+          context.create(pod(of: state.job, index: index))
+          context.explain(rationale)
         }
       }
     } else {
       for _ in 0..<missing {
-        look.create(pod(of: scene.job, index: nil))
-        look.explain(rationale)
+        context.create(pod(of: state.job, index: nil))
+        context.explain(rationale)
       }
     }
-    look.noteAction(
-      "\(scene.job.name) has \(active) of \(wanted) active pods and creates \(missing).",
-      "\(scene.job.name) 有 \(active)/\(wanted) 个活动的 Pod，再创建 \(missing) 个。")
+    context.noteAction(
+      "\(state.job.name) has \(active) of \(desiredActive) active pods and creates \(missing).",
+      "\(state.job.name) 有 \(active)/\(desiredActive) 个活动的 Pod，再创建 \(missing) 个。")
   }
 
-  private static func wanted(_ scene: JobController.Scene) -> Int32 {
-    let parallelism = scene.spec.parallelism ?? 1
-    guard let completions = scene.spec.completions else {
-      // A work queue: once one pod has ended well, no more are made.
-      return scene.succeeded > 0 ? Int32(scene.active.count) : parallelism
+  private static func desiredActivePods(_ state: JobController.Scene) -> Int32 {
+    let parallelism = state.spec.parallelism ?? 1
+    guard let completions = state.spec.completions else {
+      // Without `completions`, the Job is a work queue, which creates no more pods after the first
+      // success.
+      return state.succeeded > 0 ? Int32(state.active.count) : parallelism
     }
     return max(
-      0, min(parallelism, completions -| scene.succeeded -| Int32(scene.failedIndexes.count)))
+      0, min(parallelism, completions -| state.succeeded -| Int32(state.failedIndexes.count)))
   }
 
-  /// Seconds until the next pod after failures: 10, doubled each time, at most ten minutes.
-  private static func backOff(_ pods: [Object<Pod>], _ scene: JobController.Scene) -> Int64 {
+  /// The seconds left before a failed pod may be replaced. The backoff starts at 10 seconds and
+  /// doubles with each consecutive failure, up to ten minutes.
+  private static func backOff(_ pods: [Object<Pod>], _ state: JobController.Scene) -> Int64 {
     let ends = pods.compactMap { pod -> (hasFailed: Bool, at: Int64)? in
       guard pod.body.isTerminal else { return nil }
       let finished = pod.status.containerStatuses.compactMap {
         $0.state.terminated?.finishedAt?.unixSeconds
       }.max()
-      return (pod.status.phase == "Failed", finished ?? scene.now.unixSeconds)
+      return (pod.status.phase == "Failed", finished ?? state.now.unixSeconds)
     }.sorted { $0.at < $1.at }
     let failures = ends.reversed().prefix { $0.hasFailed }
     guard let last = failures.first else { return 0 }
     let delay = min(600, Int64(10) << Int64(min(failures.count - 1, 6)))
-    return max(0, last.at +| delay -| scene.now.unixSeconds)
+    return max(0, last.at +| delay -| state.now.unixSeconds)
   }
 
-  private static func freeIndexes(_ scene: JobController.Scene, _ count: Int32) -> [Int32] {
-    let done = Set(IndexRanges.parse(scene.status.completedIndexes) + scene.failedIndexes)
-    let taken = scene.active.compactMap(index)
-    let all = 0..<(scene.spec.completions ?? 0)
+  /// The lowest `count` completion indexes that have not succeeded or failed and have no active
+  /// pod.
+  private static func freeIndexes(_ state: JobController.Scene, _ count: Int32) -> [Int32] {
+    let done = Set(IndexRanges.parse(state.status.completedIndexes) + state.failedIndexes)
+    let taken = state.active.compactMap(index)
+    let all = 0..<(state.spec.completions ?? 0)
     return Array(
       all.lazy.filter { !done.contains($0) && !taken.contains($0) }.prefix(Int(count)))
   }
@@ -122,8 +129,10 @@ enum JobPods {
       if pod.spec.rest["hostname"] == nil {
         pod.spec.rest["hostname"] = .string("\(job.name)-\(index)")
       }
-      for place in pod.spec.containers.indices { addIndex(&pod.spec.containers[place]) }
-      for place in pod.spec.initContainers.indices { addIndex(&pod.spec.initContainers[place]) }
+      for position in pod.spec.containers.indices { addIndex(&pod.spec.containers[position]) }
+      for position in pod.spec.initContainers.indices {
+        addIndex(&pod.spec.initContainers[position])
+      }
     }
     return Object(metadata, pod)
   }

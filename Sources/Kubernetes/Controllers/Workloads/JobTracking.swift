@@ -2,49 +2,55 @@ import Resources
 import Simulation
 import Tree
 
-/// Counts each ended pod once, by way of a finalizer that it keeps until it is counted (KEP-2307).
+/// Counts each of a Job's terminated pods exactly once, with a finalizer (KEP-2307).
 enum JobTracking {
-  /// Records finished pods, removes the finalizer from those that are recorded, and counts those without it.
-  static func track(_ scene: inout JobController.Scene, _ look: inout Reconciliation) {
-    var uncounted = scene.status.uncountedTerminatedPods ?? UncountedPods()
-    let written = scene.job.status.uncountedTerminatedPods ?? UncountedPods()
-    for pod in scene.pods where pod.metadata.finalizers.contains(JobController.finalizer) {
+  /// Advances each terminated pod by one of three steps: its UID is added to
+  /// `uncountedTerminatedPods`, its finalizer is removed, and it moves from that list to the
+  /// counters.
+  static func track(_ state: inout JobController.Scene, _ context: inout Reconciliation) {
+    var uncounted = state.status.uncountedTerminatedPods ?? UncountedPods()
+    let written = state.job.status.uncountedTerminatedPods ?? UncountedPods()
+    for pod in state.pods where pod.metadata.finalizers.contains(JobController.finalizer) {
       let isWritten = written.succeeded.contains(pod.uid) || written.failed.contains(pod.uid)
-      if isWritten || scene.rule(for: pod)?.action == "Ignore" {
-        free(pod, &look)
+      if isWritten || state.rule(for: pod)?.action == "Ignore" {
+        removeFinalizer(pod, &context)
       } else if pod.status.phase == "Succeeded" {
         uncounted.succeeded.append(pod.uid)
-      } else if isPodFailed(pod, in: scene) {
+      } else if isPodFailed(pod, in: state) {
         uncounted.failed.append(pod.uid)
       }
     }
-    let waiting = scene.pods.filter { $0.metadata.finalizers.contains(JobController.finalizer) }
-      .map(\.uid)
-    let good = written.succeeded.filter { !waiting.contains($0) }
-    let bad = written.failed.filter { !waiting.contains($0) }
-    scene.status.succeeded = scene.status.succeeded +| Int32(good.count)
-    scene.status.failed = scene.status.failed +| Int32(bad.count)
-    uncounted.succeeded.removeAll { good.contains($0) }
-    uncounted.failed.removeAll { bad.contains($0) }
-    scene.status.uncountedTerminatedPods = uncounted
-    if scene.isIndexed { noteIndexes(&scene) }
+    let withFinalizer = state.pods.filter {
+      $0.metadata.finalizers.contains(JobController.finalizer)
+    }
+    .map(\.uid)
+    let newlySucceeded = written.succeeded.filter { !withFinalizer.contains($0) }
+    let newlyFailed = written.failed.filter { !withFinalizer.contains($0) }
+    state.status.succeeded = state.status.succeeded +| Int32(newlySucceeded.count)
+    state.status.failed = state.status.failed +| Int32(newlyFailed.count)
+    uncounted.succeeded.removeAll { newlySucceeded.contains($0) }
+    uncounted.failed.removeAll { newlyFailed.contains($0) }
+    state.status.uncountedTerminatedPods = uncounted
+    if state.isIndexed { recordIndexes(&state) }
   }
 
-  /// A deleted pod also counts as failed if no kubelet will end it, or if the Job replaces it at once.
-  private static func isPodFailed(_ pod: Object<Pod>, in scene: JobController.Scene) -> Bool {
+  /// True if a pod counts as failed. That includes a deleted pod that is unscheduled, so that no
+  /// kubelet will terminate it, or that the Job replaces at once.
+  private static func isPodFailed(_ pod: Object<Pod>, in state: JobController.Scene) -> Bool {
     pod.status.phase == "Failed"
       || pod.isBeingDeleted
-        && (pod.spec.nodeName.isEmpty || scene.spec.podReplacementPolicy != "Failed")
+        && (pod.spec.nodeName.isEmpty || state.spec.podReplacementPolicy != "Failed")
   }
 
-  /// Deletes a pod that the Job no longer needs, so that it does not count as failed.
-  static func dismiss(_ pod: Object<Pod>, _ look: inout Reconciliation) {
-    free(pod, &look)
-    look.delete(pod, kind: Catalog.pods)
+  /// Deletes a pod that the Job no longer needs. Removing the finalizer first keeps the pod from
+  /// counting as failed.
+  static func dismiss(_ pod: Object<Pod>, _ context: inout Reconciliation) {
+    removeFinalizer(pod, &context)
+    context.delete(pod, kind: Catalog.pods)
   }
 
-  private static func free(_ pod: Object<Pod>, _ look: inout Reconciliation) {
-    look.patch(
+  private static func removeFinalizer(_ pod: Object<Pod>, _ context: inout Reconciliation) {
+    context.patch(
       pod, kind: Catalog.pods,
       [
         "metadata": [
@@ -55,21 +61,23 @@ enum JobTracking {
   }
 
   /// Records the completed indexes, as `0-2,5`.
-  private static func noteIndexes(_ scene: inout JobController.Scene) {
-    var done = IndexRanges.parse(scene.status.completedIndexes)
-    for pod in scene.pods where pod.status.phase == "Succeeded" {
+  private static func recordIndexes(_ state: inout JobController.Scene) {
+    var done = IndexRanges.parse(state.status.completedIndexes)
+    for pod in state.pods where pod.status.phase == "Succeeded" {
       if let index = JobPods.index(of: pod), !done.contains(index) { done.append(index) }
     }
-    scene.status.completedIndexes = IndexRanges.text(done.sorted())
-    if scene.spec.backoffLimitPerIndex != nil {
-      scene.status.failedIndexes = IndexRanges.text(scene.failedIndexes)
+    state.status.completedIndexes = IndexRanges.text(done.sorted())
+    if state.spec.backoffLimitPerIndex != nil {
+      state.status.failedIndexes = IndexRanges.text(state.failedIndexes)
     }
   }
 
-  /// Frees a pod whose Job is gone, so that it can go too.
-  static func freeOrphan(_ look: inout Reconciliation) {
-    guard let pod = look.cache.get(Pod.self, look.key), isOrphan(pod, look.cache) else { return }
-    free(pod, &look)
+  /// Removes the tracking finalizer from a pod whose Job is gone, so that the pod can be deleted.
+  static func freeOrphan(_ context: inout Reconciliation) {
+    guard let pod = context.cache.get(Pod.self, context.key), isOrphan(pod, context.cache) else {
+      return
+    }
+    removeFinalizer(pod, &context)
   }
 
   /// True for a pod that has the finalizer, but no Job to remove it.
@@ -82,13 +90,13 @@ enum JobTracking {
   }
 }
 
-/// Numbers as text, with runs drawn together: `0-2,5`.
+/// Parses and formats lists of completion indexes, such as `0-2,5`.
 enum IndexRanges {
   static func parse(_ text: String) -> [Int32] {
     text.split(separator: ",").flatMap { part -> [Int32] in
       let ends = part.split(separator: "-").compactMap { Int32($0) }
       guard let low = ends.first, let high = ends.last, low <= high else { return [] }
-      // No world holds more pods than this.
+      // The cap bounds memory use. No simulated cluster has this many pods.
       return Array(low...min(high, low +| 200_000))
     }
   }

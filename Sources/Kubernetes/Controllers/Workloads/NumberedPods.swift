@@ -52,7 +52,7 @@ enum NumberedPods {
     "\(claim.metadata.name)-\(set.name)-\(ordinal)"
   }
 
-  /// `store-0` of the claim `data-store-0`.
+  /// The name of the pod that a claim belongs to, such as `store-0` for `data-store-0`.
   static func podName(ofClaim claim: String, _ set: String) -> String {
     let ordinal = claim.split(separator: "-").last.map(String.init) ?? ""
     return set + "-" + ordinal

@@ -2,7 +2,8 @@ import Resources
 import Simulation
 import Tree
 
-/// The templates that a DaemonSet or StatefulSet has had, as ControllerRevisions (`pkg/controller/history`).
+/// The templates that a DaemonSet or StatefulSet has had, as ControllerRevisions
+/// (`pkg/controller/history`).
 enum Revisions {
   static let label = "controller-revision-hash"
 
@@ -30,27 +31,28 @@ enum Revisions {
   /// The revision of the current template; nil while it is being written.
   static func current(
     _ owner: any Record, _ template: PodTemplate, collisions: Int32?,
-    _ all: [Object<ControllerRevision>], _ look: inout Reconciliation
+    _ all: [Object<ControllerRevision>], _ context: inout Reconciliation
   ) -> Object<ControllerRevision>? {
     let data = data(template)
     let latest: Int64 = all.last?.body.revision ?? 0
     let next: Int64 = latest +| 1
     if let known = all.last(where: { $0.body.data == data }) {
       if known.body.revision == latest { return known }
-      // Going back makes the old revision the newest.
+      // A rollback gives the old revision the next revision number.
       var body = known.body
       body.revision = next
-      look.update(Object(known.metadata, body))
+      context.update(Object(known.metadata, body))
       return nil
     }
     let hash = TemplateHash.text(template, collisions: collisions)
     let key = ObjectKey(owner.namespace, owner.name + "-" + hash)
-    if let orphan = look.cache.get(ControllerRevision.self, key), orphan.metadata.controller == nil
+    if let orphan = context.cache.get(ControllerRevision.self, key),
+      orphan.metadata.controller == nil
     {
       // An earlier owner of this name was deleted with `--cascade=orphan`.
       var metadata = orphan.metadata
       metadata.ownerReferences.append(owner.controllerReference)
-      look.update(Object(metadata, orphan.body))
+      context.update(Object(metadata, orphan.body))
       return nil
     }
     var revision = ControllerRevision()
@@ -63,18 +65,18 @@ enum Revisions {
     metadata.ownerReferences = [owner.controllerReference]
     metadata.annotations = owner.metadata.annotations
     metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"] = nil
-    look.create(Object(metadata, revision))
+    context.create(Object(metadata, revision))
     return nil
   }
 
-  /// Deletes the oldest revisions that no pod is of, beyond the limit.
+  /// Deletes the oldest unused revisions, keeping at most `limit` of them.
   static func prune(
     _ all: [Object<ControllerRevision>], limit: Int32, inUse: (Object<ControllerRevision>) -> Bool,
-    _ look: inout Reconciliation
+    _ context: inout Reconciliation
   ) {
     let unused = all.filter { !inUse($0) }
     for revision in unused.dropLast(Int(max(0, limit))) {
-      look.delete(revision, kind: Catalog.controllerRevisions)
+      context.delete(revision, kind: Catalog.controllerRevisions)
     }
   }
 }

@@ -4,21 +4,25 @@ import Resources
 import Simulation
 import Tree
 
-/// Keeps each StatefulSet's numbered pods, one after the other (`pkg/controller/statefulset`).
+/// Creates, deletes and updates each StatefulSet's pods in order of their ordinals
+/// (`pkg/controller/statefulset`).
 enum StatefulSetController {
-  /// A StatefulSet with its pods by number and the two revisions that they may be of.
+  /// A StatefulSet with its pods, sorted by ordinal. `current` is the revision before a rollout,
+  /// and `update` is the revision of the latest template.
   struct Scene {
     let set: Object<StatefulSet>
     let current: Object<ControllerRevision>
     let update: Object<ControllerRevision>
     var pods: [(ordinal: Int32, pod: Object<Pod>)]
 
+    /// The lowest desired ordinal.
     var first: Int32 { self.set.spec.ordinals?.start ?? 0 }
+    /// The highest desired ordinal, which is less than `first` if there are no replicas.
     var last: Int32 { first +| ((self.set.spec.replicas ?? 1) -| 1) }
     var isOrdered: Bool { self.set.spec.podManagementPolicy != "Parallel" }
     var partition: Int32 { self.set.spec.updateStrategy.rollingUpdate?.partition ?? 0 }
 
-    /// The pods are in the order of their numbers.
+    /// Finds the pod with an ordinal by binary search.
     func pod(_ ordinal: Int32) -> Object<Pod>? {
       var low = 0
       var high = pods.count
@@ -39,44 +43,46 @@ enum StatefulSetController {
     }
   }
 
-  static func reconcile(_ look: inout Reconciliation) {
-    guard let set = look.cache.get(StatefulSet.self, look.key), !set.metadata.isBeingDeleted,
-      !claimPods(of: set, &look)
+  static func reconcile(_ context: inout Reconciliation) {
+    guard let set = context.cache.get(StatefulSet.self, context.key), !set.metadata.isBeingDeleted,
+      !claimPods(of: set, &context)
     else { return }
-    let revisions = Revisions.all(of: set, look.cache)
+    let revisions = Revisions.all(of: set, context.cache)
     guard
       let update = Revisions.current(
-        set, set.spec.template, collisions: set.status.collisionCount, revisions, &look)
+        set, set.spec.template, collisions: set.status.collisionCount, revisions, &context)
     else { return }
     let current = revisions.first { $0.name == set.status.currentRevision } ?? update
-    let scene = Scene(
-      set: set, current: current, update: update, pods: pods(of: set, look.cache))
-    let changes = look.requests.count
-    manage(scene, &look)
-    let inUse = scene.pods.map { $0.pod.metadata.labels[Revisions.label] ?? "" }
+    let state = Scene(
+      set: set, current: current, update: update, pods: pods(of: set, context.cache))
+    let earlierRequestCount = context.requests.count
+    manage(state, &context)
+    let inUse = state.pods.map { $0.pod.metadata.labels[Revisions.label] ?? "" }
     Revisions.prune(
       revisions, limit: set.spec.revisionHistoryLimit ?? 10,
-      inUse: { $0.uid == update.uid || $0.uid == current.uid || inUse.contains($0.name) }, &look)
-    writeStatus(scene, &look)
-    if look.requests.count == changes { waitForAvailability(scene, &look) }
+      inUse: { $0.uid == update.uid || $0.uid == current.uid || inUse.contains($0.name) }, &context)
+    writeStatus(state, &context)
+    if context.requests.count == earlierRequestCount { waitForAvailability(state, &context) }
   }
 
   /// Adopts and releases pods by their labels. Returns true if any pod changes its owner.
-  private static func claimPods(of set: Object<StatefulSet>, _ look: inout Reconciliation) -> Bool {
+  private static func claimPods(of set: Object<StatefulSet>, _ context: inout Reconciliation)
+    -> Bool
+  {
     guard let selector = set.spec.selector?.requirements else { return false }
     let prefix = set.name + "-"
-    for pod in look.cache.strayPods(in: set.namespace) {
+    for pod in context.cache.strayPods(in: set.namespace) {
       guard pod.isActive, pod.name.hasPrefix(prefix),
         Int32(pod.name.dropFirst(prefix.count)) != nil,
         selector.matches(pod.metadata.labels)
       else { continue }
-      look.adopt(pod: pod, by: set)
+      context.adopt(pod: pod, by: set)
     }
-    for pod in look.cache.managed(Pod.self, by: set.uid)
+    for pod in context.cache.managed(Pod.self, by: set.uid)
     where !selector.matches(pod.metadata.labels) {
-      look.release(pod: pod, from: set)
+      context.release(pod: pod, from: set)
     }
-    return !look.requests.isEmpty
+    return !context.requests.isEmpty
   }
 
   private static func pods(
@@ -92,42 +98,45 @@ enum StatefulSetController {
 
   // MARK: Pods
 
-  private static func manage(_ scene: Scene, _ look: inout Reconciliation) {
+  private static func manage(_ state: Scene, _ context: inout Reconciliation) {
     var awaited: Object<Pod>?
-    let isUp: Bool = bringUp(scene, &awaited, &look)
-    look.holds?.count(scene, waitingFor: awaited)
-    look.holds?.keepsClaims(scene, look.cache)
-    guard isUp, bringDown(scene, &look) else { return }
-    guard scene.set.spec.updateStrategy.type == "RollingUpdate" else { return }
-    roll(scene, &look)
+    let isScaledUp: Bool = scaleUp(state, &awaited, &context)
+    context.holds?.count(state, waitingFor: awaited)
+    context.holds?.keepsClaims(state, context.cache)
+    guard isScaledUp, scaleDown(state, &context) else { return }
+    guard state.set.spec.updateStrategy.type == "RollingUpdate" else { return }
+    roll(state, &context)
   }
 
   /// The most creations per reconcile; the new pods trigger the next reconcile.
   private static let burst = 500
 
-  /// Makes the pods that are missing; gives back whether there is nothing to wait for.
-  private static func bringUp(
-    _ scene: Scene, _ awaited: inout Object<Pod>?, _ look: inout Reconciliation
+  /// Creates missing pods and deletes terminated ones. Returns false if the reconcile must stop and
+  /// wait.
+  ///
+  /// - Parameter awaited: set to the pod that `OrderedReady` is waiting for, if any.
+  private static func scaleUp(
+    _ state: Scene, _ awaited: inout Object<Pod>?, _ context: inout Reconciliation
   ) -> Bool {
-    guard scene.first <= scene.last else { return true }
+    guard state.first <= state.last else { return true }
     var created = 0
-    for ordinal in scene.first...scene.last {
-      guard let pod = scene.pod(ordinal) else {
-        create(ordinal, scene, &look)
+    for ordinal in state.first...state.last {
+      guard let pod = state.pod(ordinal) else {
+        create(ordinal, state, &context)
         created += 1
-        if scene.isOrdered || created == burst { return false }
+        if state.isOrdered || created == burst { return false }
         continue
       }
       if pod.body.isTerminal, !pod.metadata.isBeingDeleted {
-        replace(pod, scene, &look)
-        if scene.isOrdered { return false }
+        replace(pod, state, &context)
+        if state.isOrdered { return false }
         continue
       }
       // The creation of a claim may have failed (`createMissingPersistentVolumeClaims`).
-      if pod.spec.nodeName.isEmpty, pod.isActive { createMissingClaims(ordinal, scene, &look) }
-      guard scene.isOrdered else { continue }
-      if pod.metadata.isBeingDeleted || !scene.isHealthy(pod)
-        || !scene.isAvailable(pod, look.now)
+      if pod.spec.nodeName.isEmpty, pod.isActive { createMissingClaims(ordinal, state, &context) }
+      guard state.isOrdered else { continue }
+      if pod.metadata.isBeingDeleted || !state.isHealthy(pod)
+        || !state.isAvailable(pod, context.now)
       {
         awaited = pod
         return false
@@ -137,71 +146,73 @@ enum StatefulSetController {
   }
 
   private static func replace(
-    _ pod: Object<Pod>, _ scene: Scene, _ look: inout Reconciliation
+    _ pod: Object<Pod>, _ state: Scene, _ context: inout Reconciliation
   ) {
-    let set = scene.set
+    let set = state.set
     let hasFailed = pod.status.phase == "Failed"
-    look.event(
+    context.event(
       set, hasFailed ? "RecreatingFailedPod" : "RecreatingTerminatedPod",
       "StatefulSet \(set.key.text) is recreating \(hasFailed ? "failed" : "terminated") Pod \(pod.name)",
       isWarning: hasFailed)
-    look.delete(pod, kind: Catalog.pods)
+    context.delete(pod, kind: Catalog.pods)
   }
 
-  /// Takes away pods with numbers beyond the last, the highest first.
-  private static func bringDown(_ scene: Scene, _ look: inout Reconciliation) -> Bool {
-    let condemned = scene.pods.filter { $0.ordinal > scene.last || $0.ordinal < scene.first }
+  /// Deletes the pods outside the desired ordinals, highest first. Returns false if the reconcile
+  /// must stop and wait.
+  private static func scaleDown(_ state: Scene, _ context: inout Reconciliation) -> Bool {
+    let condemned = state.pods.filter { $0.ordinal > state.last || $0.ordinal < state.first }
     for (ordinal, pod) in condemned.reversed() {
       if pod.metadata.isBeingDeleted {
-        if scene.isOrdered { return false }
+        if state.isOrdered { return false }
         continue
       }
-      look.delete(pod, kind: Catalog.pods)
-      look.explain(scene.removal(of: ordinal))
-      if scene.isOrdered { return false }
+      context.delete(pod, kind: Catalog.pods)
+      context.explain(state.removal(of: ordinal))
+      if state.isOrdered { return false }
     }
-    return condemned.isEmpty || !scene.isOrdered
+    return condemned.isEmpty || !state.isOrdered
   }
 
-  /// Replaces pods of an old template, the highest number first, each when those above are healthy.
-  private static func roll(_ scene: Scene, _ look: inout Reconciliation) {
-    let lowest = max(scene.first, scene.first +| scene.partition)
-    guard lowest <= scene.last else { return }
-    for ordinal in (lowest...scene.last).reversed() {
-      guard let pod = scene.pod(ordinal) else { return }
-      if scene.isOutdated(pod) {
-        look.delete(pod, kind: Catalog.pods)
-        look.because(
+  /// Deletes the outdated pod with the highest ordinal at or above the partition, once all higher
+  /// pods are available.
+  private static func roll(_ state: Scene, _ context: inout Reconciliation) {
+    let lowest = max(state.first, state.first +| state.partition)
+    guard lowest <= state.last else { return }
+    for ordinal in (lowest...state.last).reversed() {
+      guard let pod = state.pod(ordinal) else { return }
+      if state.isOutdated(pod) {
+        context.delete(pod, kind: Catalog.pods)
+        context.because(
           Text(
             "The pod template changed, and a StatefulSet replaces its pods one at a time, from the highest ordinal down.",
             "Pod 模板已修改，StatefulSet 会从最大的序号开始逐个替换 Pod。"))
-        look.noteAction(
-          "\(scene.set.name) replaces \(pod.name), whose template is outdated.",
-          "\(scene.set.name) 替换模板过旧的 \(pod.name)。")
+        context.noteAction(
+          "\(state.set.name) replaces \(pod.name), whose template is outdated.",
+          "\(state.set.name) 替换模板过旧的 \(pod.name)。")
         return
       }
-      if !scene.isHealthy(pod) || !scene.isAvailable(pod, look.now) { return }
+      if !state.isHealthy(pod) || !state.isAvailable(pod, context.now) { return }
     }
   }
 
-  private static func create(_ ordinal: Int32, _ scene: Scene, _ look: inout Reconciliation) {
+  private static func create(_ ordinal: Int32, _ state: Scene, _ context: inout Reconciliation) {
     let usesOld =
-      scene.set.spec.updateStrategy.type == "RollingUpdate"
-      && ordinal < scene.first +| scene.partition
-    let revision = usesOld ? scene.current : scene.update
-    let template = Revisions.template(of: revision.body) ?? scene.set.spec.template
-    createMissingClaims(ordinal, scene, &look)
-    look.create(NumberedPods.pod(of: scene.set, ordinal, template, revision: revision.name))
-    look.explain(scene.creation(of: ordinal))
+      state.set.spec.updateStrategy.type == "RollingUpdate"
+      && ordinal < state.first +| state.partition
+    let revision = usesOld ? state.current : state.update
+    let template = Revisions.template(of: revision.body) ?? state.set.spec.template
+    createMissingClaims(ordinal, state, &context)
+    context.create(NumberedPods.pod(of: state.set, ordinal, template, revision: revision.name))
+    context.explain(state.creation(of: ordinal))
   }
 
   private static func createMissingClaims(
-    _ ordinal: Int32, _ scene: Scene, _ look: inout Reconciliation
+    _ ordinal: Int32, _ state: Scene, _ context: inout Reconciliation
   ) {
-    for claim in NumberedPods.claims(of: scene.set, ordinal)
-    where look.cache.get(PersistentVolumeClaim.self, claim.key) == nil {
-      look.create(claim)
-      look.because(
+    for claim in NumberedPods.claims(of: state.set, ordinal)
+    where context.cache.get(PersistentVolumeClaim.self, claim.key) == nil {
+      context.create(claim)
+      context.because(
         Text(
           "volumeClaimTemplates gives each pod its own claim.",
           "volumeClaimTemplates 为每个 Pod 各创建一个 PVC。"))
@@ -210,42 +221,42 @@ enum StatefulSetController {
 
   // MARK: Status
 
-  private static func writeStatus(_ scene: Scene, _ look: inout Reconciliation) {
-    let set = scene.set
+  private static func writeStatus(_ state: Scene, _ context: inout Reconciliation) {
+    let set = state.set
     var status = set.status
-    let living = scene.pods.filter { !$0.pod.body.isTerminal }.map(\.pod)
+    let nonTerminal = state.pods.filter { !$0.pod.body.isTerminal }.map(\.pod)
     func count(_ isCounted: (Object<Pod>) -> Bool) -> Int32 {
-      Int32(living.filter(isCounted).count)
+      Int32(nonTerminal.filter(isCounted).count)
     }
-    func isOf(_ revision: Object<ControllerRevision>) -> Int32 {
+    func podCount(_ revision: Object<ControllerRevision>) -> Int32 {
       count {
         $0.metadata.labels[Revisions.label] == revision.name && !$0.metadata.isBeingDeleted
       }
     }
     status.observedGeneration = set.metadata.generation
-    status.replicas = Int32(living.count)
+    status.replicas = Int32(nonTerminal.count)
     status.readyReplicas = count { $0.status.isReady }
-    status.availableReplicas = count { scene.isAvailable($0, look.now) }
-    status.currentRevision = scene.current.name
-    status.updateRevision = scene.update.name
-    status.currentReplicas = isOf(scene.current)
-    status.updatedReplicas = isOf(scene.update)
+    status.availableReplicas = count { state.isAvailable($0, context.now) }
+    status.currentRevision = state.current.name
+    status.updateRevision = state.update.name
+    status.currentReplicas = podCount(state.current)
+    status.updatedReplicas = podCount(state.update)
     if status.collisionCount == nil { status.collisionCount = 0 }
-    let isWhole =
+    let isRolloutComplete =
       status.updatedReplicas == status.replicas && status.readyReplicas == status.replicas
-    if set.spec.updateStrategy.type == "RollingUpdate", isWhole {
+    if set.spec.updateStrategy.type == "RollingUpdate", isRolloutComplete {
       status.currentReplicas = status.updatedReplicas
       status.currentRevision = status.updateRevision
     }
-    look.updateStatus(of: set, \.status, to: status)
+    context.updateStatus(of: set, \.status, to: status)
   }
 
-  private static func waitForAvailability(_ scene: Scene, _ look: inout Reconciliation) {
-    guard scene.set.spec.minReadySeconds > 0 else { return }
-    let left = scene.pods.compactMap {
-      $0.pod.secondsToAvailable(scene.set.spec.minReadySeconds, now: look.now.unixSeconds)
+  private static func waitForAvailability(_ state: Scene, _ context: inout Reconciliation) {
+    guard state.set.spec.minReadySeconds > 0 else { return }
+    let waits = state.pods.compactMap {
+      $0.pod.secondsToAvailable(state.set.spec.minReadySeconds, now: context.now.unixSeconds)
     }.filter { $0 > 0 }
-    if let next = left.min() { look.again(after: .seconds(next)) }
+    if let next = waits.min() { context.again(after: .seconds(next)) }
   }
 
   // MARK: Events

@@ -1,44 +1,49 @@
 import Resources
 
-/// A cache of each node's own filter result and scores for pods with one demand; computed on first use and kept until
-/// the node changes.
+/// Caches each node's local filter result and scores for the pods that share one `PodDemand`. An
+/// entry is computed on first use and kept until its node changes.
 ///
-/// Upstream has no such cache: it asks every plugin for every pod. The answers are the same.
+/// Upstream has no such cache and runs every plugin for every pod. The results are the same.
 struct Assessment: Sendable {
-  /// One node's answer.
+  /// The cached result for one node.
   struct Entry: Sendable {
-    /// The place of the rejection in `rejections`; -1 for a node that will do, -2 for one not asked yet, -3 for one that
-    /// has gone.
-    var rejection: Int32 = -2
-    /// The weighted scores of the plugins that need no other nodes: their sum, then each unweighted score.
+    static let feasible: Int32 = -1
+    static let notEvaluated: Int32 = -2
+    static let nodeRemoved: Int32 = -3
+
+    /// An index in `rejections`, or one of the negative constants above.
+    var rejection: Int32 = Entry.notEvaluated
+    /// The weighted sum of the next three scores, which need no normalization across nodes.
     var sum: Int32 = 0
     var fit: Int16 = 0
     var balance: Int16 = 0
     var images: Int16 = 0
-    /// Soft taints that are not tolerated.
+    /// The number of PreferNoSchedule taints that the pod does not tolerate.
     var taints: Int16 = 0
-    /// The weights of fulfilled preferences.
+    /// The total weight of the preferred node affinity terms that the node matches.
     var preference: Int32 = 0
   }
 
   let demand: PodDemand
+  /// Indexed by node slot.
   private(set) var entries: [Entry] = []
   private(set) var rejections: [Rejection] = []
-  /// How many nodes have an objection.
-  private var rejecting = 0
-  /// All slots that are to be asked, some of which may have been asked since.
-  private var unasked: [Int32] = []
-  /// Up to this many nodes are evaluated eagerly, though the search may not reach them.
-  private static let fewNodes = 64
-  /// Room for the nodes of a search and for their points, kept from one pod to the next: to ask for it anew, and to give
-  /// it back, cost more than what is written there.
+  /// The number of nodes that reject the pod.
+  private var rejectedCount = 0
+  /// The slots to evaluate. Some of them may have been evaluated since they were added.
+  private var unevaluated: [Int32] = []
+  /// Up to this many nodes are evaluated eagerly, even though the search may not reach them.
+  private static let eagerLimit = 64
+  /// Buffers for a search's feasible nodes and scores. They are reused from pod to pod, because
+  /// allocating them costs more than filling them.
   var spareSlots: [Int32] = []
   var sparePoints: [Int64] = []
-  /// How pods of this demand are spread when they say nothing themselves.
+  /// The default spreading for pods without topology spread constraints.
   private(set) var spread: PodTopologySpread.SystemRules?
-  private var seen = 0
-  private var companions = -1
-  private var isFresh = false
+  // The snapshot's state at the last `update`.
+  private var seenChangeCount = 0
+  private var companionsRevision = -1
+  private var isInitialized = false
   private var nodeCount = 0
 
   init(_ demand: PodDemand) { self.demand = demand }
@@ -46,87 +51,90 @@ struct Assessment: Sendable {
   /// Invalidates stale cache entries.
   mutating func update(_ snapshot: NodeSnapshot) {
     let hasImages = !snapshot.images.isEmpty
-    if let changed = snapshot.changes.since(seen), isFresh,
-      companions == snapshot.companions.revision,
+    if let changed = snapshot.changes.since(seenChangeCount), isInitialized,
+      companionsRevision == snapshot.companions.revision,
       !hasImages || nodeCount == snapshot.nodeCount
     {
       while entries.count < snapshot.slots.count {
-        unasked.append(Int32(entries.count))
+        unevaluated.append(Int32(entries.count))
         entries.append(Entry())
       }
       for slot in changed {
-        forget(Int(slot))
+        invalidate(Int(slot))
         spread?.update(Int(slot), demand.content, snapshot)
       }
     } else {
       entries = Array(repeating: Entry(), count: snapshot.slots.count)
       rejections = []
-      rejecting = 0
-      unasked = entries.indices.map { Int32($0) }
+      rejectedCount = 0
+      unevaluated = entries.indices.map { Int32($0) }
       spread = PodTopologySpread.SystemRules(demand.content, snapshot)
-      companions = snapshot.companions.revision
-      isFresh = true
+      companionsRevision = snapshot.companions.revision
+      isInitialized = true
     }
     nodeCount = snapshot.nodeCount
-    seen = snapshot.changes.count
+    seenChangeCount = snapshot.changes.count
   }
 
-  private mutating func forget(_ slot: Int) {
-    let answer = entries[slot].rejection
-    if answer == -2 { return }
-    if answer >= 0 { rejecting -= 1 }
-    entries[slot].rejection = -2
-    unasked.append(Int32(slot))
+  private mutating func invalidate(_ slot: Int) {
+    let result = entries[slot].rejection
+    if result == Entry.notEvaluated { return }
+    if result >= 0 { rejectedCount -= 1 }
+    entries[slot].rejection = Entry.notEvaluated
+    unevaluated.append(Int32(slot))
   }
 
   /// Evaluates the nodes that have no cached result, if they are few.
-  private mutating func askFew(_ snapshot: NodeSnapshot) {
-    if unasked.count > Self.fewNodes {
-      unasked.removeAll { entries[Int($0)].rejection != -2 }
-      if unasked.count > Self.fewNodes { return }
+  private mutating func evaluateIfFew(_ snapshot: NodeSnapshot) {
+    if unevaluated.count > Self.eagerLimit {
+      unevaluated.removeAll { entries[Int($0)].rejection != Entry.notEvaluated }
+      if unevaluated.count > Self.eagerLimit { return }
     }
-    for slot in unasked where entries[Int(slot)].rejection == -2 {
+    for slot in unevaluated where entries[Int(slot)].rejection == Entry.notEvaluated {
       if snapshot.slots[Int(slot)] == nil {
-        entries[Int(slot)].rejection = -3
+        entries[Int(slot)].rejection = Entry.nodeRemoved
       } else {
         ask(Int(slot), snapshot)
       }
     }
-    unasked.removeAll(keepingCapacity: true)
+    unevaluated.removeAll(keepingCapacity: true)
   }
 
-  /// Asks a node that has not been asked since it changed.
+  /// Runs the local filters and scores for a node, which must have no cached result.
   mutating func ask(_ slot: Int, _ snapshot: NodeSnapshot) {
     let sharedDemand = demand
     if let rejection = Cycle.localRejection(sharedDemand.content, snapshot[slot]) {
-      rejecting += 1
-      entries[slot] = Entry(rejection: place(of: rejection))
+      rejectedCount += 1
+      entries[slot] = Entry(rejection: intern(rejection))
     } else {
       entries[slot] = Entry(
         sharedDemand.content, snapshot[slot], snapshot.images, nodes: snapshot.nodeCount)
     }
   }
 
-  private mutating func place(of rejection: Rejection) -> Int32 {
-    if let place = rejections.firstIndex(of: rejection) { return Int32(place) }
+  /// Returns a rejection's index in `rejections`, and adds it if it is new.
+  private mutating func intern(_ rejection: Rejection) -> Int32 {
+    if let index = rejections.firstIndex(of: rejection) { return Int32(index) }
     rejections.append(rejection)
     return Int32(rejections.count - 1)
   }
 
-  /// The result of a round-robin search of the nodes, apart from the feasible nodes.
+  /// The rejected nodes of a search, with indexes in `rejections`, and the number of nodes
+  /// examined.
   struct Round {
     var rejected: [(slot: Int32, rejection: Int32)] = []
     var examined = 0
   }
 
-  /// Filters the nodes in order from a start index, wrapping round, until `wanted` nodes are feasible.
+  /// Filters the slots in `order` from the index `start`, wrapping around, until `wanted` nodes are
+  /// feasible.
   mutating func goRound(
     _ order: [Int32], from start: Int, wanted: Int, _ snapshot: NodeSnapshot,
     into feasible: inout [Int32]
   ) -> Round {
     var round = Round()
-    askFew(snapshot)
-    if unasked.isEmpty, rejecting == 0 {
+    evaluateIfFew(snapshot)
+    if unevaluated.isEmpty, rejectedCount == 0 {
       // No node rejects the pod, so the next `wanted` nodes are feasible.
       round.examined = min(wanted, order.count)
       let beforeEnd = min(round.examined, order.count - start)
@@ -135,24 +143,24 @@ struct Assessment: Sendable {
       feasible.append(contentsOf: order[..<(round.examined - beforeEnd)])
       return round
     }
-    var place = start
+    var position = start
     var count = 0
     feasible.resize(to: wanted)
-    // In raw memory, as all that is done node by node: a cluster of 5,000 nodes has 500 looked at for each pod.
+    // This hot loop uses unsafe buffers. In a cluster of 5,000 nodes, it examines 500 for each pod.
     feasible.withUnsafeMutableBufferPointer { feasible in
       order.withUnsafeBufferPointer { order in
         while round.examined < order.count && count < wanted {
-          let slot = order[place]
-          if entries[Int(slot)].rejection == -2 { ask(Int(slot), snapshot) }
-          let answer = entries[Int(slot)].rejection
-          if answer < 0 {
+          let slot = order[position]
+          if entries[Int(slot)].rejection == Entry.notEvaluated { ask(Int(slot), snapshot) }
+          let result = entries[Int(slot)].rejection
+          if result < 0 {
             feasible[count] = slot
             count += 1
           } else {
-            round.rejected.append((slot, answer))
+            round.rejected.append((slot, result))
           }
           round.examined += 1
-          place = place + 1 == order.count ? 0 : place + 1
+          position = position + 1 == order.count ? 0 : position + 1
         }
       }
     }
@@ -160,7 +168,8 @@ struct Assessment: Sendable {
     return round
   }
 
-  /// Writes down the sums of the points that do not depend on other nodes, and says whether any node has soft taints.
+  /// Fills `totals` with each feasible node's cached `sum`. Returns true if any of the nodes has an
+  /// untolerated PreferNoSchedule taint.
   func sum(up feasible: [Int32], into totals: inout [Int64]) -> Bool {
     var taints: Int16 = 0
     totals.resize(to: feasible.count)
@@ -178,25 +187,26 @@ struct Assessment: Sendable {
     return taints != 0
   }
 
-  /// How well the pods of the demand are spread there, of 100.
+  /// Each feasible node's default spreading score, from 0 to 100; nil if no default applies.
   mutating func spreadScores(of feasible: [Int32], _ snapshot: NodeSnapshot) -> [Int64]? {
     spread?.scores(of: feasible, demand.content, snapshot)
   }
 
-  /// The same, added to totals where each node's points depend on its own pods alone; false where they do not.
+  /// A fast path that adds the weighted default spreading scores to `totals`. Returns false if it
+  /// does not apply and the caller must use `spreadScores`.
   mutating func addSpread(
     of feasible: [Int32], _ snapshot: NodeSnapshot, to totals: inout [Int64]
   ) -> Bool {
     spread?.add(of: feasible, demand.content, snapshot, to: &totals) ?? true
   }
 
-  func rejection(_ place: Int32) -> Rejection { rejections[Int(place)] }
+  func rejection(_ index: Int32) -> Rejection { rejections[Int(index)] }
 }
 
 extension Assessment.Entry {
-  /// The points of a node that will do.
+  /// Scores a feasible node.
   init(_ demand: PodDemand.Content, _ info: NodeRecord, _ images: ImageCounts, nodes: Int) {
-    rejection = -1
+    rejection = Self.feasible
     fit = Int16(
       demand.profile?.strategy?.score(demand, info) ?? NodeResourcesFit.score(demand, info))
     balance = Int16(BalancedAllocation.score(demand, info))
@@ -212,7 +222,7 @@ extension Assessment.Entry {
 }
 
 extension Array where Element: FixedWidthInteger {
-  /// Makes the array so long, with zeros at its end or without what is too much, and keeps its room.
+  /// Truncates the array or pads it with zeros, keeping its capacity.
   mutating func resize(to length: Int) {
     if count < length {
       append(contentsOf: repeatElement(0, count: length - count))

@@ -2,21 +2,22 @@ import Resources
 import Simulation
 import Tree
 
-/// One attempt to place one pod: what the plugins have worked out before they look at single nodes (`framework.CycleState`).
+/// One scheduling attempt for one pod, with the state that the plugins compute before they filter
+/// individual nodes (`framework.CycleState`).
 struct Cycle: Sendable {
   let pod: Object<Pod>
   let sharedDemand: PodDemand
   var spread: PodTopologySpread.FilterState?
   var neighbours: InterPodAffinity.FilterState?
   var volumes: VolumeBinding.State?
-  /// True when another pod already uses a claim that only one pod may use.
+  /// True if another pod already uses one of this pod's ReadWriteOncePod claims.
   var isClaimTaken = false
-  /// The only nodes to look at, and the plugin that says so.
+  /// The only nodes to consider, and the plugin that restricted them (`PreFilterResult`).
   var onlyNodes: (names: [String], plugin: String)?
-  /// A rejection that keeps the pod off every node.
+  /// A PreFilter rejection, which applies to every node.
   var obstacle: Rejection?
 
-  /// Runs the plugins that look at the pod and the whole cluster (`RunPreFilterPlugins`).
+  /// Runs the PreFilter plugins (`RunPreFilterPlugins`).
   init(_ pod: Object<Pod>, _ demand: PodDemand, _ snapshot: NodeSnapshot) {
     self.pod = pod
     sharedDemand = demand
@@ -36,7 +37,7 @@ struct Cycle: Sendable {
   /// True when each node's filter result depends on that node alone.
   var isLocal: Bool { spread == nil && neighbours == nil && volumes == nil }
 
-  /// The first objection of the plugins that look at the node alone.
+  /// The first rejection by the local filters, which depend only on the demand and this node.
   static func localRejection(_ demand: PodDemand.Content, _ info: NodeRecord) -> Rejection? {
     if let rejection = NodeUnschedulable.filter(demand, info), demand.runsFilter(rejection.plugin) {
       return rejection
@@ -53,7 +54,7 @@ struct Cycle: Sendable {
     return demand.runsFilter(NodeResourcesFit.name) ? NodeResourcesFit.filter(demand, info) : nil
   }
 
-  /// The first objection of the plugins that look at other nodes too.
+  /// The first rejection by the filters that also depend on other nodes or on volumes.
   func remoteRejection(_ info: NodeRecord, _ snapshot: NodeSnapshot) -> Rejection? {
     if let volumes {
       if let rejection = VolumeRestrictions.filter(self), demand.runsFilter(rejection.plugin) {
@@ -86,15 +87,16 @@ struct Cycle: Sendable {
     return remoteRejection(info, snapshot)
   }
 
-  /// Counts a pod on a node as if it were there, or as if it were not (`AddPod` and `RemovePod` of the plugins).
+  /// Updates the state as if a pod were added to a node (`sign` 1) or removed from it (`sign` -1),
+  /// like the plugins' `AddPod` and `RemovePod`.
   mutating func assume(_ other: NodeRecord.Placed, on node: Object<Node>, sign: Int64) {
     let demand = demand
     spread?.assume(other, on: node, demand, sign: sign)
     neighbours?.assume(other, on: node, pod, sign: sign)
   }
 
-  /// The node's rejection of the pod, counting the pods nominated to it ahead of this one; nil when the pod fits
-  /// (`RunFilterPluginsWithNominatedPods`).
+  /// Runs all filters, both with and without the nominated pods of equal or higher priority.
+  /// Returns nil if the pod fits (`RunFilterPluginsWithNominatedPods`).
   func rejection(
     _ info: NodeRecord, _ snapshot: NodeSnapshot, beside nominated: [NodeRecord.Placed]
   ) -> Rejection? {
@@ -102,13 +104,13 @@ struct Cycle: Sendable {
       $0.demand.content.priority >= demand.priority && $0.pod.uid != pod.uid
     }
     if !ahead.isEmpty {
-      var full = info
+      var withNominated = info
       var cycle = self
       for other in ahead {
-        full.add(other)
+        withNominated.add(other)
         cycle.assume(other, on: info.node, sign: 1)
       }
-      if let rejection = cycle.rejection(full, snapshot) { return rejection }
+      if let rejection = cycle.rejection(withNominated, snapshot) { return rejection }
     }
     return rejection(info, snapshot)
   }

@@ -1,10 +1,11 @@
 import Resources
 
-/// Demands that were met lately: pods of one template share one, and one assessment of the nodes with it.
+/// Caches recently used demands and their assessments, so that pods from one template share both.
 struct DemandCache: Sendable {
   private static let limit = 16
   private var recent: [PodDemand] = []
-  /// The last pod whose demand was worked out: the next one of its template has the same spec in memory.
+  /// The last pod and its demand. The next pod from the same template usually shares its spec's
+  /// storage, which makes them cheap to compare.
   private var last: (pod: Object<Pod>, demand: PodDemand)?
   private var assessments: [Assessment] = []
   /// The profiles of the configuration file; empty without one.
@@ -12,8 +13,9 @@ struct DemandCache: Sendable {
 
   mutating func demand(of pod: Object<Pod>) -> PodDemand {
     if let last, Self.areAlike(last.pod, pod) { return last.demand }
-    let demand = worked(out: pod)
-    // A claim for an ephemeral volume goes by the pod's own name.
+    let demand = internedDemand(of: pod)
+    // A demand with claims is not reused, because an ephemeral volume's claim is named after its
+    // pod.
     last = demand.content.claims.isEmpty ? (pod, demand) : nil
     return demand
   }
@@ -26,13 +28,14 @@ struct DemandCache: Sendable {
       && left.metadata.ownerReferences == right.metadata.ownerReferences
   }
 
-  private mutating func worked(out pod: Object<Pod>) -> PodDemand {
+  /// Computes a pod's demand, and returns the existing instance if a recent one is equal.
+  private mutating func internedDemand(of pod: Object<Pod>) -> PodDemand {
     var content = PodDemand.Content(pod.metadata, pod.countedSpec)
     content.profile = profiles.first { $0.name == pod.body.spec.schedulerName }
-    if let place = recent.firstIndex(where: { $0.content == content }) {
-      let known = recent[place]
-      if place > 0 {
-        recent.remove(at: place)
+    if let index = recent.firstIndex(where: { $0.content == content }) {
+      let known = recent[index]
+      if index > 0 {
+        recent.remove(at: index)
         recent.insert(known, at: 0)
       }
       return known
@@ -43,11 +46,12 @@ struct DemandCache: Sendable {
     return demand
   }
 
-  /// Takes an assessment out, so that it can be changed without a copy.
+  /// Removes an assessment from the cache, so that it can be mutated without a copy. Return it with
+  /// `putBack`.
   mutating func takeAssessment(of demand: PodDemand) -> Assessment {
-    guard let place = assessments.indices.first(where: { assessments[$0].demand === demand })
+    guard let index = assessments.indices.first(where: { assessments[$0].demand === demand })
     else { return Assessment(demand) }
-    return assessments.remove(at: place)
+    return assessments.remove(at: index)
   }
 
   mutating func putBack(_ assessment: Assessment) {

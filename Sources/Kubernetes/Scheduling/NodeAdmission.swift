@@ -2,8 +2,8 @@ import ClusterAPI
 import Resources
 import Simulation
 
-/// The scheduler's filters that a kubelet repeats before it runs a pod (`AdmissionCheck` in pkg/scheduler/eventhandlers.go,
-/// `generalFilter` in pkg/kubelet/lifecycle/predicate.go).
+/// The scheduler's filters that a kubelet repeats before it runs a pod (`AdmissionCheck` in
+/// pkg/scheduler/eventhandlers.go, `generalFilter` in pkg/kubelet/lifecycle/predicate.go).
 package struct NodeAdmission {
   private let node: Object<Node>
   private var requested = Amounts()
@@ -19,7 +19,7 @@ package struct NodeAdmission {
     count += 1
   }
 
-  /// The first filter that a further pod fails; nil if it passes all.
+  /// The first filter that a new pod fails; nil if it passes all of them.
   package func rejection(of pod: Object<Pod>) -> (reason: String, message: String)? {
     if let shortage = shortage(for: pod) { return shortage }
     let spec: PodSpec = pod.spec
@@ -40,24 +40,24 @@ package struct NodeAdmission {
     return nil
   }
 
-  /// The first resource of which too little is left for a further pod.
+  /// The failure for the first resource that is insufficient for a new pod.
   package func shortage(for pod: Object<Pod>) -> (reason: String, message: String)? {
     let allocatable = Amounts(node.status.allocatable)
-    let asked = Amounts(pod.requests)
-    var rows: [(name: String, asked: Int64, used: Int64, capacity: Int64)] = [
+    let needed = Amounts(pod.requests)
+    var rows: [(name: String, needed: Int64, used: Int64, capacity: Int64)] = [
       ("pods", 1, count, node.status.allocatable["pods"]?.value ?? 0),
-      ("cpu", asked.cpu, requested.cpu, allocatable.cpu),
-      ("memory", asked.memory, requested.memory, allocatable.memory),
-      ("ephemeral-storage", asked.storage, requested.storage, allocatable.storage),
+      ("cpu", needed.cpu, requested.cpu, allocatable.cpu),
+      ("memory", needed.memory, requested.memory, allocatable.memory),
+      ("ephemeral-storage", needed.storage, requested.storage, allocatable.storage),
     ]
-    // An extended resource that the node does not list may be one of the whole cluster.
-    for scalar in asked.scalars where node.status.allocatable[scalar.name] != nil {
+    // An extended resource that the node does not list may be a cluster-level resource.
+    for scalar in needed.scalars where node.status.allocatable[scalar.name] != nil {
       rows.append((scalar.name, scalar.amount, requested[scalar.name], allocatable[scalar.name]))
     }
-    return rows.first { $0.asked > 0 && $0.asked > $0.capacity -| $0.used }.map {
+    return rows.first { $0.needed > 0 && $0.needed > $0.capacity -| $0.used }.map {
       (
         "OutOf" + $0.name,
-        "Node didn't have enough resource: \($0.name), requested: \($0.asked), used: \($0.used), capacity: \($0.capacity)"
+        "Node didn't have enough resource: \($0.name), requested: \($0.needed), used: \($0.used), capacity: \($0.capacity)"
       )
     }
   }

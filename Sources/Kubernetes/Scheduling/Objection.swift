@@ -4,7 +4,7 @@ import Resources
 import Simulation
 import Tree
 
-/// One filter's rejection of a pod on a node, with the values behind it.
+/// One filter's rejection of a pod on a node, with the state needed to explain it for `why`.
 struct Objection {
   let cycle: Cycle
   let info: NodeRecord
@@ -12,6 +12,7 @@ struct Objection {
   let rejection: Rejection
 
   var plugin: String { rejection.plugin }
+  /// The node's name with a short cause, such as `worker1 (taint)`.
   var summary: Text {
     let (english, chinese): (String, String) =
       switch plugin {
@@ -28,10 +29,13 @@ struct Objection {
   }
   private var pod: Object<Pod> { cycle.pod }
   private var node: String { info.node.name }
+  /// The node's unrequested amount of the `scarce` resource.
   private var free: Int64 { amount(info.allocatable) -| amount(info.requested) }
   private var labels: StringMap { info.node.metadata.labels }
   private var taint: Taint? { TaintToleration.untolerated(info.node, cycle.demand.tolerations) }
 
+  /// Runs the filters on a node without stopping at the first rejection, as scheduling does. Only
+  /// the non-local filters are limited to their first.
   static func all(_ cycle: Cycle, _ info: NodeRecord, _ snapshot: NodeSnapshot) -> [Objection] {
     let local = [TaintToleration.filter, NodeAffinity.filter, NodePorts.filter]
     let rest = [NodeResourcesFit.filter(cycle.demand, info), cycle.remoteRejection(info, snapshot)]
@@ -40,11 +44,14 @@ struct Objection {
       .map { Objection(cycle: cycle, info: info, snapshot: snapshot, rejection: $0) }
   }
 
-  /// Least for the node that the pod's author probably meant; then for the one with the most room.
+  /// A sort key for a node's objections. It is lowest for the node that the pod's author probably
+  /// intended, and then for the node with the most free capacity.
   static func distance(_ objections: [Objection]) -> (Int, Int64) {
     (objections.reduce(0) { $0 + $1.weight }, -(objections.map(\.free).min() ?? 0))
   }
 
+  /// How strongly this rejection suggests that the pod was never meant for the node. A label
+  /// mismatch or a control plane taint weighs more than a shortage or a mistyped toleration.
   var weight: Int {
     switch plugin {
     case NodeAffinity.name: 64
@@ -55,7 +62,8 @@ struct Objection {
     }
   }
 
-  /// Nil if the pod's claims have the explanation.
+  /// The cause of the rejection; nil if none is found here, in which case the pod's claims explain
+  /// it.
   var reason: Reason? {
     let needs: RequiredNodeAffinity = cycle.demand.nodeNeeds
     func misses(_ term: NodeTerm) -> Int {
@@ -82,7 +90,8 @@ struct Objection {
   /// True if the taint reflects the node's condition.
   private var isCondition: Bool { taint?.key.hasPrefix("node.kubernetes.io/") == true }
 
-  /// The toleration that was probably meant for the taint.
+  /// The toleration that was probably meant for the taint, as a `Taint` for printing: one with a
+  /// similar key, or one for another node role.
   private var toleration: Taint? {
     let all = pod.spec.tolerations.map { Taint(key: $0.key, value: $0.value, effect: $0.effect) }
     return all.first { !isCondition && Spelling.distance($0.key, taint?.key ?? "") < 3 }
@@ -111,7 +120,10 @@ struct Objection {
     return Reason(reason.subject, .symptom, reason.sentence).blocked(by: .init(info.node))
   }
 
-  /// Compares a selector with the nearest of the nodes that the pod selects, or of all if it selects none.
+  /// Explains a selector that a node fails, by comparing it with the closest of the nodes that the
+  /// pod selects, or of all nodes if it selects none.
+  ///
+  /// - Parameter volume: the PersistentVolume that has the selector; nil if the pod has it.
   private func unmet(_ selector: Selector, _ field: String, ofVolume volume: String? = nil)
     -> Reason?
   {
@@ -122,7 +134,7 @@ struct Objection {
     let key: String = selector.requirements.first { $0.text == miss.wanted }?.key ?? ""
     let isUnused: Bool = miss.found == nil && all.allSatisfy { $0.metadata.labels[key] == nil }
     let nodes = Evidence("kubectl get nodes --show-labels", shows: miss.found ?? "")
-    let wish: Evidence =
+    let selectorEvidence: Evidence =
       volume.map { Evidence("kubectl describe pv " + $0, shows: key) } ?? pod.spec.nodeSelector[key]
       .map { .line(key, $0, of: pod) } ?? .yaml(pod, shows: key)
     let owner: String? = volume.map { "PersistentVolume " + $0 }
@@ -135,7 +147,7 @@ struct Objection {
       fix: Text(
         "Correct the \(owner == nil ? field : "volume's nodeAffinity or the pod's choice of nodes"), or label a node",
         "改正 \(field)\(owner == nil ? "" : " 或 Pod 对节点的限制")，或为节点添加该标签"),
-      evidence: [wish, isUnused ? nodes.lacking("," + key + "=") : nodes]
+      evidence: [selectorEvidence, isUnused ? nodes.lacking("," + key + "=") : nodes]
     ).owned(by: volume.map { .object(kind: Catalog.volumes, ObjectKey("", $0)) })
   }
 
@@ -160,20 +172,25 @@ struct Objection {
 
   private var resourceReason: Reason {
     let name = scarce
-    let asked = amount(cycle.demand.requests)
+    let requested = amount(cycle.demand.requests)
     let total = amount(info.allocatable)
     func size(_ placed: NodeRecord.Placed) -> Int64 { amount(placed.demand.content.requests) }
     func text(_ amount: Int64) -> String {
+      // Rounds down to whole mebibytes.
       let rounded: Int64 = amount >= 1 << 20 ? (amount >> 20) << 20 : amount
       return (name == "cpu" ? Quantity(milli: amount) : Quantity(rounded, .binarySI)).text
     }
-    let top: NodeRecord.Placed? = asked > total ? nil : info.pods.max { size($0) < size($1) }
+    let largestPod: NodeRecord.Placed? =
+      requested > total ? nil : info.pods.max { size($0) < size($1) }
     let defaults: String = pod.metadata.annotations["kubernetes.io/limit-ranger"] ?? ""
     let limits: [Quantity?] = pod.spec.containers.map { $0.resources.limits[name] }
+    // 50 cores or 100 GiB suggests a mistaken unit.
+    let isImplausiblyLarge: Bool =
+      (name == "cpu" && requested >= 50_000) || (name == "memory" && requested >= 100 << 30)
     var fix = Text("Lower the request, or add capacity", "调低 requests，或增加容量")
     if total == 0 {
       fix = Text("Remove the request, or install its device plugin", "删除该请求，或安装对应的设备插件")
-    } else if name == "cpu" ? asked >= 50_000 : name == "memory" && asked >= 100 << 30 {
+    } else if isImplausiblyLarge {
       fix = Text("Check the unit: 1 cpu is 1000m, 1Gi is 1024Mi", "请检查单位：1 核是 1000m，1Gi 是 1024Mi")
     } else if defaults.contains(name + " request") || defaults.contains(name + ", memory request") {
       fix = Text("Set a request below this default of a LimitRange", "该值是 LimitRange 的默认值，请设置更小的请求")
@@ -185,8 +202,8 @@ struct Objection {
     let reason = Reason(
       .init(pod), .exceeded(.resource(name), needed: request, limit: text(total)),
       Text(
-        "\(pod.title) requests \(name): \(request), but node \(node) has \(text(total)) allocatable\(top.map { ", of which pods already request \(used), led by \($0.pod.name) with \(text(size($0)))" } ?? "")",
-        "\(pod.title) 请求 \(name): \(request)，但节点 \(node) 的可分配量是 \(text(total))\(top.map { "，其中 \(used) 已被请求，最多的是 \($0.pod.name)（\(text(size($0)))）" } ?? "")"
+        "\(pod.title) requests \(name): \(request), but node \(node) has \(text(total)) allocatable\(largestPod.map { ", of which pods already request \(used), led by \($0.pod.name) with \(text(size($0)))" } ?? "")",
+        "\(pod.title) 请求 \(name): \(request)，但节点 \(node) 的可分配量是 \(text(total))\(largestPod.map { "，其中 \(used) 已被请求，最多的是 \($0.pod.name)（\(text(size($0)))）" } ?? "")"
       ), fix: fix,
       evidence: [
         .kubectl(
@@ -194,13 +211,13 @@ struct Objection {
           shows: pod.spec.containers.lazy.compactMap { $0.resources.requests[name] }.max().map {
             quoted(name) + ":" + quoted($0.text)
           } ?? ""),
-        top == nil
+        largestPod == nil
           ? info.node.status.allocatable[name].map { .line(name, $0.text, of: info.node) }
             ?? Evidence.yaml(info.node, shows: "").lacking(name + ":")
           : .describe(info.node, shows: "Allocated resources:"),
       ])
-    guard let top, free +| size(top) >= asked else { return reason }
-    return reason.held(by: top.pod, against: pod)
+    guard let largestPod, free +| size(largestPod) >= requested else { return reason }
+    return reason.held(by: largestPod.pod, against: pod)
   }
 
   private var portReason: Reason? {
@@ -224,18 +241,20 @@ struct Objection {
     ).held(by: holder.pod, against: pod)
   }
 
-  private func topology(_ key: String) -> Reason? {
+  private func missingTopologyLabel(_ key: String) -> Reason? {
     (try? Selector(parsing: key)).flatMap { unmet($0, "topologyKey") }
   }
 
   private var spreadReason: Reason? {
-    guard let (rule, count, least) = cycle.spread?.violation(info) else { return nil }
-    guard let value = labels[rule.topologyKey] else { return topology(rule.topologyKey) }
+    guard let (rule, count, minimum) = cycle.spread?.violation(info) else { return nil }
+    guard let value = labels[rule.topologyKey] else {
+      return missingTopologyLabel(rule.topologyKey)
+    }
     return Reason(
       .init(pod), .applies(.field("spec.topologySpreadConstraints")),
       Text(
-        "\(pod.title) would exceed maxSkew \(rule.maxSkew): \(rule.topologyKey)=\(value) has \(count) of the matching pods, and the minimum is \(least), counting nodes that it cannot use",
-        "\(pod.title) 会超出 maxSkew \(rule.maxSkew)：\(rule.topologyKey)=\(value) 已有 \(count) 个匹配的 Pod，而最小值是 \(least)（不可用的节点也计算在内）"
+        "\(pod.title) would exceed maxSkew \(rule.maxSkew): \(rule.topologyKey)=\(value) has \(count) of the matching pods, and the minimum is \(minimum), counting nodes that it cannot use",
+        "\(pod.title) 会超出 maxSkew \(rule.maxSkew)：\(rule.topologyKey)=\(value) 已有 \(count) 个匹配的 Pod，而最小值是 \(minimum)（不可用的节点也计算在内）"
       ),
       fix: Text(
         "Use whenUnsatisfiable: ScheduleAnyway, or \(rule.minDomains > 1 ? "lower minDomains" : "nodeTaintsPolicy: Honor to leave out tainted nodes")",
@@ -249,41 +268,41 @@ struct Objection {
 
   private var affinity: Reason? {
     let terms: [AffinityTerm] = cycle.demand.requiredAffinity
-    if let key = terms.first?.topologyKey, labels[key] == nil { return topology(key) }
+    if let key = terms.first?.topologyKey, labels[key] == nil { return missingTopologyLabel(key) }
     let pods: [Object<Pod>] = snapshot.nodes.flatMap { $0.pods.map(\.pod) }
     let wanted: Selector = terms.reduce(.everything) { $0.adding($1.matcher) }
     let match: Object<Pod>? = pods.first { wanted.matches($0.metadata.labels) }
-    let near: String? = Mismatch.labels(wanted, among: pods)?.mismatch.found
+    let closest: String? = Mismatch.labels(wanted, among: pods)?.mismatch.found
     return Reason(
       .init(pod),
-      .mismatch(.selector("spec.affinity.podAffinity"), wanted: wanted.text, found: near),
+      .mismatch(.selector("spec.affinity.podAffinity"), wanted: wanted.text, found: closest),
       Text(
-        "The podAffinity of \(pod.title) requires a pod with \(wanted.text) nearby, but \(match.map { "\($0.name) is in namespace \($0.namespace) on \($0.spec.nodeName)" } ?? "none is scheduled" + (near.map { "; the nearest has " + $0 } ?? ""))",
-        "\(pod.title) 的 podAffinity 要求附近有带 \(wanted.text) 的 Pod，但\(match.map { " \($0.name) 位于命名空间 \($0.namespace)、节点 \($0.spec.nodeName)" } ?? "没有这样的 Pod" + (near.map { "；最接近的是 " + $0 } ?? ""))"
+        "The podAffinity of \(pod.title) requires a pod with \(wanted.text) nearby, but \(match.map { "\($0.name) is in namespace \($0.namespace) on \($0.spec.nodeName)" } ?? "none is scheduled" + (closest.map { "; the nearest has " + $0 } ?? ""))",
+        "\(pod.title) 的 podAffinity 要求附近有带 \(wanted.text) 的 Pod，但\(match.map { " \($0.name) 位于命名空间 \($0.namespace)、节点 \($0.spec.nodeName)" } ?? "没有这样的 Pod" + (closest.map { "；最接近的是 " + $0 } ?? ""))"
       ),
       fix: Text(
         "Correct the rule's labelSelector or namespaces, or make it preferred",
         "改正规则的 labelSelector 或 namespaces，或改为 preferred"),
       evidence: [
         .yaml(pod, shows: "podAffinity:"),
-        Evidence("kubectl get pods -A --show-labels", shows: match?.name ?? near ?? ""),
+        Evidence("kubectl get pods -A --show-labels", shows: match?.name ?? closest ?? ""),
       ])
   }
 
   private var antiAffinity: Reason? {
     for (host, other) in snapshot.nodes.flatMap({ info in info.pods.map { (info.node, $0) } }) {
-      let own = cycle.demand.requiredAntiAffinity.map { ($0, pod, other.pod) }
-      let theirs = other.demand.content.requiredAntiAffinity.map { ($0, other.pod, pod) }
-      for (term, owner, target) in own + theirs {
+      let podTerms = cycle.demand.requiredAntiAffinity.map { ($0, pod, other.pod) }
+      let otherTerms = other.demand.content.requiredAntiAffinity.map { ($0, other.pod, pod) }
+      for (term, owner, target) in podTerms + otherTerms {
         guard let value = labels[term.topologyKey], host.metadata.labels[term.topologyKey] == value,
           term.matches(target.metadata, snapshot.companions.labels(ofNamespace: target.namespace))
         else { continue }
-        let place: String = value == node ? node : "\(term.topologyKey)=\(value)"
+        let location: String = value == node ? node : "\(term.topologyKey)=\(value)"
         return Reason(
           .init(pod), .applies(.field("spec.affinity.podAntiAffinity")),
           Text(
-            "The required podAntiAffinity of \(owner.title) keeps it apart from pods with \(term.matcher.text), and \(other.pod.name) already runs \(value == node ? "on" : "in") \(place)",
-            "\(owner.title) 的强制 podAntiAffinity 要求它与带 \(term.matcher.text) 的 Pod 分开，而 \(other.pod.name) 已在 \(place) 运行"
+            "The required podAntiAffinity of \(owner.title) keeps it apart from pods with \(term.matcher.text), and \(other.pod.name) already runs \(value == node ? "on" : "in") \(location)",
+            "\(owner.title) 的强制 podAntiAffinity 要求它与带 \(term.matcher.text) 的 Pod 分开，而 \(other.pod.name) 已在 \(location) 运行"
           ),
           fix: Text(
             "Run fewer such pods, add nodes, or make the rule preferred",

@@ -2,11 +2,12 @@ import Resources
 import Simulation
 import Tree
 
-/// Looks for the best node for one pod (`schedulePod` of pkg/scheduler/schedule_one.go).
+/// The search for one pod's node: `find`, then `score`, then `choose` (`schedulePod` in
+/// pkg/scheduler/schedule_one.go).
 struct Placement {
   let pod: Object<Pod>
-  private let kept: Shared<NodeSnapshot>
-  /// Pods that are to come to a node once others have left it.
+  private let sharedSnapshot: Shared<NodeSnapshot>
+  /// Pods that are waiting for preemption to make room on a node.
   let nominated: Nominations
   var assessment: Assessment
   var cycle: Cycle
@@ -15,31 +16,34 @@ struct Placement {
   /// True when nodes are scored even if only one is feasible.
   var scoresAlways = false
 
+  /// The slots of the nodes that passed the filters.
   private(set) var feasible: [Int32] = []
   private(set) var rejected: [(slot: Int32, rejection: Rejection)] = []
   /// The number of nodes that the search has examined.
   private(set) var examined = 0
+  /// The total score of each node in `feasible`.
   private(set) var totals: [Int64] = []
+  /// Each plugin's weighted scores, in the order of `feasible`.
   private var columns: [(name: String, points: [Int64])] = []
 
-  /// - Parameter assessment: what is known already, brought up to date; it is taken, not copied, so that it can be added to
-  ///   in place, and to be given back.
+  /// - Parameter assessment: the up-to-date cached results. They are moved here rather than copied,
+  ///   so that they can be extended in place. `giveBack` returns them.
   init(
-    _ pod: Object<Pod>, _ kept: Shared<NodeSnapshot>, _ nominated: Nominations,
+    _ pod: Object<Pod>, _ sharedSnapshot: Shared<NodeSnapshot>, _ nominated: Nominations,
     _ assessment: inout Assessment
   ) {
     self.pod = pod
-    self.kept = kept
+    self.sharedSnapshot = sharedSnapshot
     self.nominated = nominated
     self.assessment = Assessment(assessment.demand)
-    cycle = Cycle(pod, assessment.demand, kept.wrappedValue)
+    cycle = Cycle(pod, assessment.demand, sharedSnapshot.wrappedValue)
     wanted = Sampling.wanted(
-      of: kept.wrappedValue.nodeCount,
+      of: sharedSnapshot.wrappedValue.nodeCount,
       percentage: assessment.demand.content.profile?.percentage ?? 0)
     take(&assessment)
   }
 
-  var snapshot: NodeSnapshot { _read { yield kept.wrappedValue } }
+  var snapshot: NodeSnapshot { _read { yield sharedSnapshot.wrappedValue } }
 
   private mutating func take(_ other: inout Assessment) {
     swap(&assessment, &other)
@@ -49,14 +53,16 @@ struct Placement {
     totals.removeAll(keepingCapacity: true)
   }
 
-  /// Gives the assessment back, with what has been added to it; nothing can be asked of the placement afterwards.
+  /// Moves the assessment back to the caller, with any new results. The placement must not be used
+  /// afterward.
   mutating func giveBack(_ other: inout Assessment) {
     swap(&feasible, &assessment.spareSlots)
     swap(&totals, &assessment.sparePoints)
     swap(&assessment, &other)
   }
 
-  /// Goes round the nodes from a place on until enough will do (`findNodesThatFitPod`).
+  /// Filters the nodes from the index `start`, wrapping around, until enough are feasible
+  /// (`findNodesThatFitPod`). A nominated node is tried first.
   mutating func find(from start: Int) {
     if cycle.obstacle != nil { return }
     let nominee = pod.body.status.nominatedNodeName
@@ -66,23 +72,24 @@ struct Placement {
       return
     }
     if let only = cycle.onlyNodes {
-      for name in only.names { if let slot = snapshot.slot(of: name) { look(at: slot) } }
+      for name in only.names { if let slot = snapshot.slot(of: name) { examine(slot) } }
       return
     }
     let order = snapshot.order
-    var place = order.isEmpty ? 0 : start % order.count
-    if nominated.isEmpty, cycle.isLocal { return findLocally(order, from: place) }
+    var index = order.isEmpty ? 0 : start % order.count
+    if nominated.isEmpty, cycle.isLocal { return findLocally(order, from: index) }
     while examined < order.count && feasible.count < wanted {
-      look(at: Int(order[place]))
-      place += 1
-      if place == order.count { place = 0 }
+      examine(Int(order[index]))
+      index += 1
+      if index == order.count { index = 0 }
     }
   }
 
-  /// The same search when each node's result is independent and no pods are nominated, which is the usual case.
+  /// The same search when each node's result is independent and no pods are nominated, which is the
+  /// usual case.
   private mutating func findLocally(_ order: [Int32], from start: Int) {
     let round = assessment.goRound(
-      order, from: start, wanted: wanted, kept.wrappedValue, into: &feasible)
+      order, from: start, wanted: wanted, sharedSnapshot.wrappedValue, into: &feasible)
     rejected = round.rejected.map { ($0.slot, assessment.rejection($0.rejection)) }
     examined = round.examined
   }
@@ -93,37 +100,41 @@ struct Placement {
       == nil
   }
 
-  private mutating func look(at slot: Int) {
+  private mutating func examine(_ slot: Int) {
     examined += 1
     if !nominated.isEmpty {
       let ahead = nominated.pods(on: slot, snapshot)
       if !ahead.isEmpty {
-        return note(slot, cycle.rejection(snapshot[slot], snapshot, beside: ahead))
+        return record(slot, cycle.rejection(snapshot[slot], snapshot, beside: ahead))
       }
     }
-    if assessment.entries[slot].rejection == -2 { assessment.ask(slot, kept.wrappedValue) }
-    let place = assessment.entries[slot].rejection
-    if place >= 0 {
-      rejected.append((Int32(slot), assessment.rejection(place)))
+    if assessment.entries[slot].rejection == Assessment.Entry.notEvaluated {
+      assessment.ask(slot, sharedSnapshot.wrappedValue)
+    }
+    let rejectionIndex = assessment.entries[slot].rejection
+    if rejectionIndex >= 0 {
+      rejected.append((Int32(slot), assessment.rejection(rejectionIndex)))
     } else if cycle.isLocal {
       feasible.append(Int32(slot))
     } else {
-      note(slot, cycle.remoteRejection(snapshot[slot], snapshot))
+      record(slot, cycle.remoteRejection(snapshot[slot], snapshot))
     }
   }
 
-  private mutating func note(_ slot: Int, _ rejection: Rejection?) {
+  private mutating func record(_ slot: Int, _ rejection: Rejection?) {
     if let rejection {
       rejected.append((Int32(slot), rejection))
       return
     }
-    if assessment.entries[slot].rejection == -2 { assessment.ask(slot, kept.wrappedValue) }
+    if assessment.entries[slot].rejection == Assessment.Entry.notEvaluated {
+      assessment.ask(slot, sharedSnapshot.wrappedValue)
+    }
     feasible.append(Int32(slot))
   }
 
   // MARK: Scores
 
-  /// Adds up what the plugins give the nodes that are left (`prioritizeNodes`).
+  /// Sums the plugins' weighted scores for each feasible node (`prioritizeNodes`).
   mutating func score() {
     guard feasible.count > 1 || scoresAlways, !feasible.isEmpty else {
       totals = feasible.map { _ in 0 }
@@ -131,8 +142,8 @@ struct Placement {
     }
     let entries = assessment.entries
     let sharedDemand = cycle.sharedDemand
-    let areTainted = assessment.sum(up: feasible, into: &totals)
-    if areTainted || keepsColumns {
+    let hasSoftTaints = assessment.sum(up: feasible, into: &totals)
+    if hasSoftTaints || keepsColumns {
       var scores = feasible.map { Int64(entries[Int($0)].taints) }
       Self.normalize(&scores, reversed: true)
       add(TaintToleration.name, TaintToleration.weight, scores)
@@ -142,13 +153,13 @@ struct Placement {
       Self.normalize(&scores, reversed: false)
       add(NodeAffinity.name, NodeAffinity.weight, scores)
     }
-    let isAdded =
+    let usedFastSpread =
       !sharedDemand.content.hasSpreadRules && !keepsColumns && sharedDemand.content.profile == nil
-      && assessment.addSpread(of: feasible, kept.wrappedValue, to: &totals)
-    if !isAdded, let scores = spreadScores() {
+      && assessment.addSpread(of: feasible, sharedSnapshot.wrappedValue, to: &totals)
+    if !usedFastSpread, let scores = spreadScores() {
       add(PodTopologySpread.name, PodTopologySpread.weight, scores)
     }
-    // Asked first, since a call copies the snapshot.
+    // The first condition avoids the call, which copies the snapshot.
     if sharedDemand.content.hasAffinity || snapshot.podsWithAffinity > 0,
       let state = InterPodAffinity.ScoreState(pod, sharedDemand.content, snapshot)
     {
@@ -158,8 +169,8 @@ struct Placement {
     }
   }
 
-  private mutating func add(_ name: String, _ standard: Int64, _ scores: [Int64]) {
-    let weight = cycle.demand.weight(of: name, default: standard)
+  private mutating func add(_ name: String, _ defaultWeight: Int64, _ scores: [Int64]) {
+    let weight = cycle.demand.weight(of: name, default: defaultWeight)
     if weight == 0 { return }
     for index in totals.indices { totals[index] += scores[index] * weight }
     if keepsColumns { columns.append((name: name, points: scores.map { $0 * weight })) }
@@ -168,7 +179,7 @@ struct Placement {
   private mutating func spreadScores() -> [Int64]? {
     let sharedDemand = cycle.sharedDemand
     guard sharedDemand.content.hasSpreadRules else {
-      return assessment.spreadScores(of: feasible, kept.wrappedValue)
+      return assessment.spreadScores(of: feasible, sharedSnapshot.wrappedValue)
     }
     guard
       let state = PodTopologySpread.ScoreState(sharedDemand.content, snapshot, feasible: feasible)
@@ -181,39 +192,40 @@ struct Placement {
     return scores
   }
 
-  /// To 100 for the most (`helper.DefaultNormalizeScore`); reversed, the most gets least.
+  /// Scales scores so that the highest is 100 (`helper.DefaultNormalizeScore`). If `reversed`, the
+  /// highest becomes 0 instead.
   static func normalize(_ scores: inout [Int64], reversed: Bool) {
-    let most = scores.max() ?? 0
-    if most == 0 {
+    let highest = scores.max() ?? 0
+    if highest == 0 {
       if reversed { for index in scores.indices { scores[index] = 100 } }
       return
     }
     for index in scores.indices {
-      let score = scores[index] * 100 / most
+      let score = scores[index] * 100 / highest
       scores[index] = reversed ? 100 - score : score
     }
   }
 
   // MARK: The choice
 
-  /// One of the nodes with the highest total, by lot (`selectHost`).
+  /// Returns the slot of the node with the highest total, breaking ties at random (`selectHost`).
   func choose(_ random: inout Random) -> Int? {
     let (best, count) = totals.withUnsafeBufferPointer { totals in
       let best = totals.reduce(Int64.min, max)
       return (best, totals.reduce(0) { $0 &+ ($1 == best ? 1 : 0) })
     }
     if count == 0 { return nil }
-    var lot = count == 1 ? 0 : random.below(count)
-    let place = totals.withUnsafeBufferPointer { totals in
+    var tiesToSkip = count == 1 ? 0 : random.below(count)
+    let index = totals.withUnsafeBufferPointer { totals in
       totals.firstIndex { total in
-        if total == best { lot -= 1 }
-        return lot < 0
+        if total == best { tiesToSkip -= 1 }
+        return tiesToSkip < 0
       }
     }
-    return place.map { Int(feasible[$0]) }
+    return index.map { Int(feasible[$0]) }
   }
 
-  /// True when per-plugin scores are kept for `why`; false for clusters too large for anyone to read them all.
+  /// True if per-plugin scores are kept for `why`. Large clusters skip them.
   private var keepsColumns: Bool { snapshot.nodeCount <= Verdicts.detailLimit }
 }
 
@@ -241,13 +253,13 @@ extension Placement {
     return verdict
   }
 
-  /// The points that a node gets whatever the others are like.
+  /// The weighted scores of the plugins that need no normalization across nodes.
   private var localColumns: [(name: String, points: [Int64])] {
     let entries = assessment.entries
-    func column(_ name: String, _ standard: Int64, _ score: (Assessment.Entry) -> Int16)
+    func column(_ name: String, _ defaultWeight: Int64, _ score: (Assessment.Entry) -> Int16)
       -> [(name: String, points: [Int64])]
     {
-      let weight = cycle.demand.weight(of: name, default: standard)
+      let weight = cycle.demand.weight(of: name, default: defaultWeight)
       return weight == 0 ? [] : [(name, feasible.map { Int64(score(entries[Int($0)])) * weight })]
     }
     return column(NodeResourcesFit.name, NodeResourcesFit.weight, \.fit)
@@ -256,10 +268,13 @@ extension Placement {
   }
 }
 
-/// How many nodes are looked at: all of few, a share of many (`numFeasibleNodesToFind`).
+/// Limits the search in a large cluster to a percentage of its nodes (`numFeasibleNodesToFind`).
 enum Sampling {
+  /// The number of feasible nodes to find. A `percentage` of 0 selects the default, which falls
+  /// from 50% to 5% as the cluster grows.
   static func wanted(of nodes: Int, percentage: Int = 0) -> Int {
     if nodes < 100 { return nodes }
-    return max(100, nodes * (percentage > 0 ? percentage : max(5, 50 - nodes / 125)) / 100)
+    let effectivePercentage = percentage > 0 ? percentage : max(5, 50 - nodes / 125)
+    return max(100, nodes * effectivePercentage / 100)
   }
 }

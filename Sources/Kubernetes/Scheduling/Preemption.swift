@@ -2,25 +2,26 @@ import Resources
 import Simulation
 import Tree
 
-/// Looks for a node where evicting less important pods would make room (`DefaultPreemption`, pkg/scheduler/framework/preemption).
+/// Looks for a node where evicting less important pods would make room (`DefaultPreemption`,
+/// pkg/scheduler/framework/preemption).
 struct Preemption {
   static let name = "DefaultPreemption"
 
-  /// One node with the pods that would have to go.
+  /// A node and the pods that would have to be evicted from it.
   struct Candidate: Sendable {
     let slot: Int32
     let node: String
-    /// From the most important on.
+    /// Most important first.
     var victims: [NodeRecord.Placed]
-    /// How many of them a disruption budget protects.
+    /// The number of victims whose eviction violates a PodDisruptionBudget.
     var violations: Int
-    /// The pods of lower priority that may stay, from the most important on.
+    /// The lower-priority pods that can stay, in the order in which they were reprieved.
     var spared: [Object<Pod>] = []
   }
 
   /// The result of a preemption attempt.
   enum Outcome {
-    /// Why nothing can be done, in the words of the event.
+    /// Preemption cannot help. The value is the message for the event.
     case hopeless(String)
     /// The pod may not preempt, and keeps its nomination.
     case ineligible(String)
@@ -44,13 +45,14 @@ struct Preemption {
     var candidates: [Candidate] = []
     var rejections: [Rejection] = []
     if !potential.isEmpty {
-      // Where to begin is drawn, so that not always the same nodes suffer (`GetOffsetAndNumCandidates`).
+      // A random offset keeps the same nodes from always being chosen
+      // (`GetOffsetAndNumCandidates`).
       let offset = random.below(potential.count)
-      let wanted = min(potential.count, max(100, potential.count / 10))
+      let maxCandidates = min(potential.count, max(100, potential.count / 10))
       if (snapshot.priorities.lowest ?? Int32.max) < priority {
-        for step in potential.indices where candidates.count < wanted {
+        for step in potential.indices where candidates.count < maxCandidates {
           let slot = potential[(offset + step) % potential.count]
-          switch tryOut(slot) {
+          switch selectVictims(slot) {
           case .success(let candidate): candidates.append(candidate)
           case .failure(let rejection): rejections.append(rejection.rejection)
           }
@@ -75,7 +77,7 @@ struct Preemption {
   private static let noVictims = Rejection(
     "", .unresolvable, "No preemption victims found for incoming pod")
 
-  /// Why the pod may not displace others at all (`PodEligibleToPreemptOthers`).
+  /// Why the pod may not preempt; nil if it may (`PodEligibleToPreemptOthers`).
   private var ineligibility: String? {
     if placement.cycle.demand.neverPreempts {
       return "not eligible due to preemptionPolicy=Never."
@@ -83,10 +85,10 @@ struct Preemption {
     guard let slot = snapshot.slot(of: placement.pod.body.status.nominatedNodeName) else {
       return nil
     }
-    let isLost = placement.rejected.contains {
+    let isNominationHopeless = placement.rejected.contains {
       $0.slot == Int32(slot) && $0.rejection.code == .unresolvable
     }
-    if isLost { return nil }
+    if isNominationHopeless { return nil }
     let isWaiting = snapshot[slot].pods.contains { placed in
       placed.demand.content.priority < priority && placed.pod.metadata.isBeingDeleted
         && placed.pod.body.status.condition("DisruptionTarget")?.reason == "PreemptionByScheduler"
@@ -96,8 +98,9 @@ struct Preemption {
 
   private struct Refusal: Error { let rejection: Rejection }
 
-  /// Takes all less important pods off a node and puts back as many as fit (`SelectVictimsOnNode`).
-  private func tryOut(_ slot: Int32) -> Result<Candidate, Refusal> {
+  /// Removes all lower-priority pods from a copy of the node, and adds back as many as still fit
+  /// (`SelectVictimsOnNode`). Pods that a PodDisruptionBudget protects are added back first.
+  private func selectVictims(_ slot: Int32) -> Result<Candidate, Refusal> {
     var info = snapshot[Int(slot)]
     let potential = info.pods.filter { $0.demand.content.priority < priority }
     if potential.isEmpty { return .failure(Refusal(rejection: Self.noVictims)) }
@@ -128,12 +131,13 @@ struct Preemption {
   }
 
   private func take(_ victim: NodeRecord.Placed, off info: inout NodeRecord, _ cycle: inout Cycle) {
-    guard let place = info.place(of: victim.pod.key) else { return }
-    _ = info.removePod(at: place)
+    guard let index = info.place(of: victim.pod.key) else { return }
+    _ = info.removePod(at: index)
     cycle.assume(victim, on: info.node, sign: -1)
   }
 
-  /// Those whose eviction a disruption budget does not allow, and the others (`filterPodsWithPDBViolation`).
+  /// Separates the victims whose eviction would violate a PodDisruptionBudget from the others
+  /// (`filterPodsWithPDBViolation`).
   private func split(
     _ victims: [NodeRecord.Placed]
   ) -> (protected: [NodeRecord.Placed], others: [NodeRecord.Placed]) {
@@ -157,11 +161,11 @@ struct Preemption {
     return (protected, others)
   }
 
-  /// `util.MoreImportantPod`: the higher priority, then the longer life.
+  /// Orders by higher priority, and then by earlier start time (`util.MoreImportantPod`).
   private func isMoreImportant(_ left: NodeRecord.Placed, _ right: NodeRecord.Placed) -> Bool {
-    let mine = left.demand.content.priority
-    let theirs = right.demand.content.priority
-    return mine == theirs ? start(left) < start(right) : mine > theirs
+    let leftPriority = left.demand.content.priority
+    let rightPriority = right.demand.content.priority
+    return leftPriority == rightPriority ? start(left) < start(right) : leftPriority > rightPriority
   }
 
   private func start(_ placed: NodeRecord.Placed) -> Int64 { Self.start(placed, now) }
@@ -170,26 +174,29 @@ struct Preemption {
     placed.pod.body.status.startTime?.unixSeconds ?? now.unixSeconds
   }
 
-  /// What nodes are compared by, in order.
+  /// The criteria for choosing among candidate nodes, in order of precedence.
   enum Criterion: CaseIterable { case budgets, highestPriority, prioritySum, count, start }
 
-  /// The node where least is lost (`pickOneNodeForPreemption`), and the criterion that singled it out, if any.
+  /// The candidate with the least disruption (`pickOneNodeForPreemption`), and the criterion that
+  /// singled it out, if any.
   private static func best(of candidates: [Candidate], at now: Instant) -> (Candidate, Criterion?)?
   {
-    var left: [Candidate] = candidates
-    for criterion in Criterion.allCases where left.count > 1 {
-      let scores: [Int64] = left.map { score(of: $0, by: criterion, at: now) }
-      let most: Int64? = scores.max()
-      left = zip(left, scores).filter { $0.1 == most }.map(\.0)
-      if left.count == 1 { return (left[0], criterion) }
+    var remaining: [Candidate] = candidates
+    for criterion in Criterion.allCases where remaining.count > 1 {
+      let scores: [Int64] = remaining.map { score(of: $0, by: criterion, at: now) }
+      let bestScore: Int64? = scores.max()
+      remaining = zip(remaining, scores).filter { $0.1 == bestScore }.map(\.0)
+      if remaining.count == 1 { return (remaining[0], criterion) }
     }
-    return left.first.map { ($0, nil) }
+    return remaining.first.map { ($0, nil) }
   }
 
+  /// Higher is better.
   private static func score(of candidate: Candidate, by criterion: Criterion, at now: Instant)
     -> Int64
   {
     let top: Int32? = candidate.victims.first?.demand.content.priority
+    // The offset makes every priority nonnegative, so that an extra victim never lowers the sum.
     let offset: Int64 = Int64(Int32.max) + 1
     switch criterion {
     case .budgets: return -Int64(candidate.violations)

@@ -1,13 +1,13 @@
-/// Why a plugin will not have a pod on a node (`framework.Status`).
+/// Why a plugin rejects a pod on a node (`framework.Status`).
 package struct Rejection: Hashable, Sendable {
   package enum Code: String, Hashable, Sendable {
     /// Evicting other pods could help.
     case unschedulable = "Unschedulable"
-    /// Nothing that the scheduler can do would help.
+    /// Preemption would not help.
     case unresolvable = "UnschedulableAndUnresolvable"
   }
 
-  /// Empty where no single plugin has spoken.
+  /// Empty if the rejection does not come from a single plugin.
   package let plugin: String
   package let code: Code
   package let reasons: [String]

@@ -3,7 +3,7 @@ import Resources
 import Tree
 
 extension Scheduler {
-  /// Asks the API server to give a pod its node, once its claims have their volumes.
+  /// Sends a pod's binding to the API server, or defers it until the pod's claims are bound.
   mutating func bind(_ binding: Binding, _ effects: inout Effects) {
     guard let entry = queue[binding.pod] else { return }
     let pod = entry.pod
@@ -28,8 +28,8 @@ extension Scheduler {
   }
 
   package mutating func receive(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
-    if let leads = elector?.receive(response, ticket, &recorder, &effects) {
-      if leads { start(&effects) }
+    if let isLeader = elector?.receive(response, ticket, &recorder, &effects) {
+      if isLeader { start(&effects) }
       return
     }
     if reflectors.receive(response, ticket, &effects) { return stayAwake(&effects) }
@@ -47,7 +47,7 @@ extension Scheduler {
     abandon(binding, &effects)
   }
 
-  /// The pod is tried again, unless it is gone (`handleBindingCycleError`).
+  /// Undoes a failed binding and requeues the pod, unless it is gone (`handleBindingCycleError`).
   mutating func abandon(_ binding: Binding, _ effects: inout Effects) {
     if queue[binding.pod]?.place == .binding {
       snapshot.remove(binding.pod)
@@ -58,7 +58,7 @@ extension Scheduler {
     stayAwake(&effects)
   }
 
-  /// Binds pods whose claims have got their volumes.
+  /// Retries the bindings that were waiting for their claims.
   mutating func bindClaimants(_ effects: inout Effects) {
     let waiting = claimants
     claimants = []
@@ -69,7 +69,8 @@ extension Scheduler {
 
   // MARK: Preemption
 
-  /// Has the victims go, and lets less important pods that were to come to the node look elsewhere (`prepareCandidate`).
+  /// Deletes the victims, and clears the nominations of lower-priority pods to the same node
+  /// (`prepareCandidate`).
   mutating func preempt(
     _ preemption: PreemptionChoice, on node: String, for entry: SchedulingQueue.Entry,
     _ effects: inout Effects
@@ -104,7 +105,7 @@ extension Scheduler {
     let condition = PodCondition(
       type: "DisruptionTarget", status: "True", reason: "PreemptionByScheduler",
       message: "\(profile): preempting to accommodate a higher priority pod")
-    // The cache does not follow a running pod's status, so an update would overwrite it.
+    // The cached status of a running pod is stale, so patch it instead of overwriting it.
     var status = PodStatus()
     status.set(condition, at: Time(effects.now))
     var request = Request(.patch, Catalog.pods, namespace: pod.namespace, name: pod.name)

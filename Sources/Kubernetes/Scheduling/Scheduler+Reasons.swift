@@ -3,11 +3,16 @@ import Messages
 import Resources
 
 extension Scheduler {
-  /// Why a pod has no node: each filter's objection to the node that comes closest.
+  /// Explains why a pod has no node, with each filter's rejection of the node that comes closest to
+  /// fitting.
+  ///
+  /// The filters are run again on the current snapshot, without changing the scheduler's state. The
+  /// explanation therefore reflects the cluster now, not at the pod's last attempt.
   package func reasons(for pod: Object<Pod>) -> [Reason] {
     let gate = pod.spec.schedulingGates.first?.name
     let name = pod.spec.schedulerName
-    if let field = gate != nil ? "schedulingGates" : hasProfile(name) ? nil : "schedulerName" {
+    if gate != nil || !hasProfile(name) {
+      let field: String = gate != nil ? "schedulingGates" : "schedulerName"
       let reason = Reason(
         .init(pod),
         gate == nil

@@ -2,9 +2,11 @@ import ClusterAPI
 import Messages
 import Resources
 
-// The scheduler never revisits a pod that has a node.
+// Remarks for `why` about placements that look wrong because the scheduler never revisits a bound
+// pod.
 extension Scheduler {
-  /// Why a running pod stays on a node that it would not get now.
+  /// Explains why a pod stays on a node that the scheduler would now reject; nil if there is no
+  /// such mismatch.
   package func remark(about pod: Object<Pod>) -> Reason? {
     guard pod.metadata.controller?.kind != "Node",
       let node = snapshot.info(of: pod.spec.nodeName)?.node

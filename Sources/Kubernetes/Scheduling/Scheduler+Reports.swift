@@ -11,7 +11,7 @@ extension Scheduler {
     recorder.record(draft, from: pod.body.spec.schedulerName, &effects)
   }
 
-  /// Says in an event and in the pod's status why no node will do (`handleSchedulingFailure`).
+  /// Reports a scheduling failure in an event and in the pod's status (`handleSchedulingFailure`).
   mutating func report(
     _ pod: Object<Pod>, _ verdict: Verdict, _ nomination: String?, _ effects: inout Effects
   ) {
@@ -27,13 +27,14 @@ extension Scheduler {
       rationale: Rationale(.unschedulable(verdict.objections)), &effects)
   }
 
-  /// An event's note holds 1,024 bytes (`truncateMessage`).
+  /// Truncates a message to the 1,024 bytes that an event's note allows (`truncateMessage`).
   static func truncated(_ message: String) -> String {
     if message.utf8.count <= 1024 { return message }
     return String(decoding: message.utf8.prefix(1020), as: UTF8.self) + " ..."
   }
 
-  /// Writes a condition or a nomination where it differs from what is known.
+  /// Writes a condition and a nominated node to the pod's status, if either has changed. A nil
+  /// `nomination` leaves the current one, and an empty string clears it.
   func patchStatus(
     _ pod: Object<Pod>, condition: PodCondition?, nomination: String?, rationale: Rationale? = nil,
     _ effects: inout Effects

@@ -2,22 +2,24 @@ import ClusterAPI
 import Resources
 import Tree
 
-// Binds claims that wait for their first consumer (`Reserve` and `PreBind` of the VolumeBinding plugin).
+// Binds claims that wait for their first consumer (`Reserve` and `PreBind` of the VolumeBinding
+// plugin).
 extension Scheduler {
   enum VolumeProgress {
     case bound, waiting
-    /// The claims cannot be served on this node any more.
+    /// The claims can no longer be satisfied on this node.
     case conflict
   }
 
-  /// Reserves a volume for a claim, or without a volume selects the claim's node.
+  /// A write that reserves `volume` for a claim. If `volume` is nil, it sets the claim's selected
+  /// node instead.
   struct VolumeWrite: Sendable {
     let claim: ObjectKey
     var volume: String?
   }
 
-  /// Gives each unbound claim a matching volume, or else the node to provision one for. Both are assumed in the snapshot
-  /// at once, so that the next pod sees them.
+  /// Reserves a matching volume for each unbound claim, or else selects this node for provisioning.
+  /// The snapshot assumes both writes at once, so that the next pod sees them.
   mutating func bindVolumes(
     _ names: [String], of pod: Object<Pod>, on name: String, _ effects: inout Effects
   ) -> VolumeProgress {
@@ -69,7 +71,8 @@ extension Scheduler {
     send(VolumeWrite(claim: claim.key, volume: volume), change, rationale: rationale, &effects)
   }
 
-  /// Takes back the assumption of a write that failed, and schedules the claim's pods again (`Unreserve`).
+  /// Reverts the snapshot after a failed write, and requeues the pods that use the claim
+  /// (`Unreserve`).
   mutating func revert(_ write: VolumeWrite, _ effects: inout Effects) {
     if let volume = write.volume {
       // Only a reservation that the server has stored has a UID.

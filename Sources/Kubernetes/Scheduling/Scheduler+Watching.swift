@@ -4,7 +4,7 @@ import Simulation
 import Tree
 
 extension Scheduler {
-  /// The kinds that decide where pods may go; those that the cluster does not have are left out.
+  /// The resources that affect scheduling. Any that the catalog lacks are skipped.
   private static let watched = [
     "namespaces", "nodes", "pods", "services", "replicationcontrollers", "replicasets.apps",
     "statefulsets.apps", "poddisruptionbudgets.policy", "persistentvolumeclaims",
@@ -17,18 +17,18 @@ extension Scheduler {
     }
   }
 
-  package mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
-    let isGone = notice.type == .deleted
-    switch notice.record {
-    case let pod as Object<Pod>: receive(pod, isGone: isGone, &effects)
-    case let node as Object<Node>: receive(node, isGone: isGone, &effects)
-    default: receive(companion: notice.record, isGone: isGone, &effects)
+  package mutating func receive(_ event: WatchEvent, _ effects: inout Effects) {
+    let isDeleted = event.type == .deleted
+    switch event.record {
+    case let pod as Object<Pod>: receive(pod, isDeleted: isDeleted, &effects)
+    case let node as Object<Node>: receive(node, isDeleted: isDeleted, &effects)
+    default: receive(companion: event.record, isDeleted: isDeleted, &effects)
     }
     stayAwake(&effects)
   }
 
-  private mutating func receive(_ node: Object<Node>, isGone: Bool, _ effects: inout Effects) {
-    if isGone { return snapshot.remove(node) }
+  private mutating func receive(_ node: Object<Node>, isDeleted: Bool, _ effects: inout Effects) {
+    if isDeleted { return snapshot.remove(node) }
     if let known = snapshot.info(of: node.name)?.node, !known.differsForPods(from: node) {
       return
     }
@@ -37,39 +37,39 @@ extension Scheduler {
   }
 
   private mutating func receive(
-    companion record: any Record, isGone: Bool, _ effects: inout Effects
+    companion record: any Record, isDeleted: Bool, _ effects: inout Effects
   ) {
     let key = record.key
     switch record.resource.groupResource {
     case "namespaces":
-      snapshot.companions.setNamespace(record.name, isGone ? nil : record.metadata.labels)
+      snapshot.companions.setNamespace(record.name, isDeleted ? nil : record.metadata.labels)
     case "services":
       guard let service = record as? Object<Service> else { return }
-      snapshot.companions.setService(key, isGone ? nil : service.spec.selector)
+      snapshot.companions.setService(key, isDeleted ? nil : service.spec.selector)
     case "replicasets.apps":
       guard let set = record as? Object<ReplicaSet> else { return }
       snapshot.companions.setWorkload(
-        "ReplicaSet", key, isGone ? nil : Selector(set.spec.selector))
+        "ReplicaSet", key, isDeleted ? nil : Selector(set.spec.selector))
     case "replicationcontrollers":
       guard let set = record as? Object<ReplicationController> else { return }
       snapshot.companions.setWorkload(
-        "ReplicationController", key, isGone ? nil : Selector(labels: set.spec.selector))
+        "ReplicationController", key, isDeleted ? nil : Selector(labels: set.spec.selector))
     case "statefulsets.apps":
       let selector = record.tree[["spec", "selector"]].flatMap { try? LabelSelector(tree: $0) }
       snapshot.companions.setWorkload(
-        "StatefulSet", key, isGone ? nil : Selector(selector))
+        "StatefulSet", key, isDeleted ? nil : Selector(selector))
     case "poddisruptionbudgets.policy":
-      snapshot.companions.setBudget(key, isGone ? nil : DisruptionBudget(record))
+      snapshot.companions.setBudget(key, isDeleted ? nil : DisruptionBudget(record))
     case "persistentvolumeclaims":
-      snapshot.storage.setClaim(key, isGone ? nil : record)
+      snapshot.storage.setClaim(key, isDeleted ? nil : record)
       bindClaimants(&effects)
       tell([.storage], &effects)
     case "persistentvolumes":
-      snapshot.storage.setVolume(record.name, isGone ? nil : record)
+      snapshot.storage.setVolume(record.name, isDeleted ? nil : record)
       bindClaimants(&effects)
       tell([.storage], &effects)
     case "storageclasses.storage.k8s.io":
-      snapshot.storage.setClass(record.name, isGone ? nil : record)
+      snapshot.storage.setClass(record.name, isDeleted ? nil : record)
       tell([.storage], &effects)
     default: break
     }
@@ -77,13 +77,13 @@ extension Scheduler {
 
   // MARK: Pods
 
-  private mutating func receive(_ pod: Object<Pod>, isGone: Bool, _ effects: inout Effects) {
+  private mutating func receive(_ pod: Object<Pod>, isDeleted: Bool, _ effects: inout Effects) {
     let key = pod.key
-    if isGone || pod.body.isTerminal {
+    if isDeleted || pod.body.isTerminal {
       queue.remove(key)
       nominations.remove(key)
       claimants.removeAll { $0.pod == key }
-      if isGone { verdicts.forget(key) }
+      if isDeleted { verdicts.forget(key) }
       if snapshot.remove(key) { tell([.podGone], &effects) }
     } else if !pod.body.spec.nodeName.isEmpty {
       receive(bound: pod, &effects)

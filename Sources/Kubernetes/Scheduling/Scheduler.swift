@@ -4,29 +4,36 @@ import Simulation
 import Store
 import Tree
 
-/// kube-scheduler: takes one pod after the other and gives each a node, or says why none will do.
+/// kube-scheduler, which takes one pod at a time from its queue and binds it to a node, or reports
+/// why no node fits. It follows pkg/scheduler/schedule_one.go in v1.32.
 ///
-/// After pkg/scheduler/schedule_one.go, v1.32.
+/// A pod is counted on its node in `snapshot` as soon as the node is chosen, so the next pod sees
+/// it. If the binding fails, the pod is removed again and requeued.
+///
+/// The extensions handle watch events (`+Watching`), binding and eviction (`+Binding`, `+Volumes`),
+/// events and pod status (`+Reports`), and the `why` command (`+Reasons`, `+Remarks`).
 package struct Scheduler: Sendable {
   package static let name = "default-scheduler"
   /// The time to schedule one pod, in microseconds.
   private static let cycleTime: Int64 = 100
 
-  /// A binding that the API server has been asked for.
+  /// A pod and its chosen node, until the API server has confirmed the binding.
   struct Binding: Sendable {
     let pod: ObjectKey
     let node: String
     let rationale: Rationale?
   }
 
-  /// Passed on as a reference: it has two dozen parts, each of which a copy would retain.
+  /// The storage of `snapshot`. It is boxed because a copy would retain each of its two dozen
+  /// references.
   var kept = Shared(wrappedValue: NodeSnapshot())
   package internal(set) var queue = SchedulingQueue()
   var demands = DemandCache()
   var nominations = Nominations()
   var verdicts = Verdicts()
+  /// The binding requests in flight, by ticket.
   var bindings = PagedDictionary<Int, Binding>()
-  /// Pods that wait for their claims' volumes before they are bound.
+  /// The bindings that are deferred until their pods' claims are bound.
   var claimants: [Binding] = []
   /// The writes to claims and volumes that the snapshot already assumes, by ticket.
   var volumeWrites: [Int: VolumeWrite] = [:]
@@ -35,9 +42,9 @@ package struct Scheduler: Sendable {
   var reflectors = Reflectors(.scheduler, .scheduler)
   package var elector: Elector?
   package var random: Random
-  /// Where the next search begins, so that all nodes get their turn.
-  private var start = 0
-  private var isAwake = false
+  /// The index in the node order at which the next search starts, so that all nodes get a turn.
+  private var nextStartIndex = 0
+  private var hasScheduleTimer = false
   private var hasFlushTimer = false
 
   package internal(set) var snapshot: NodeSnapshot {
@@ -47,7 +54,7 @@ package struct Scheduler: Sendable {
 
   package init(seed: UInt64) { random = Random(seed: seed).derived(2) }
 
-  /// Forgets what it had seen, as a process does that ends; its random goes on.
+  /// Discards all state, as a process restart does, except for the random number generator.
   package mutating func restart() {
     let random = random
     self = Scheduler(seed: 0)
@@ -103,7 +110,7 @@ package struct Scheduler: Sendable {
     case .start, .elect: elector?.attempt(&effects)
     case .reflect(let kind): reflectors.watch(kind, &effects)
     case .schedule:
-      isAwake = false
+      hasScheduleTimer = false
       scheduleNext(&effects)
     case .flushUnschedulable:
       hasFlushTimer = false
@@ -114,10 +121,11 @@ package struct Scheduler: Sendable {
     stayAwake(&effects)
   }
 
-  /// Sees to it that the next pod is taken.
+  /// Sets the timers for the next scheduling cycle and for retrying unschedulable pods, if they are
+  /// needed and not yet set.
   mutating func stayAwake(_ effects: inout Effects) {
-    if queue.hasNext, !isAwake, reflectors.hasSynced {
-      isAwake = true
+    if queue.hasNext, !hasScheduleTimer, reflectors.hasSynced {
+      hasScheduleTimer = true
       effects.wake(.scheduler, .schedule, afterMicroseconds: Self.cycleTime)
     }
     if queue.hasUnschedulable, !hasFlushTimer {
@@ -143,7 +151,7 @@ package struct Scheduler: Sendable {
     if let slot = decision.slot {
       assume(entry, slot, decision, &effects)
     } else {
-      giveUp(entry, decision, &effects)
+      handleFailure(entry, decision, &effects)
     }
   }
 
@@ -151,6 +159,7 @@ package struct Scheduler: Sendable {
   struct Decision {
     var verdict: Verdict
     var slot: Int?
+    /// The plugins that rejected the pod, which determine the cluster changes that retry it.
     var objectors: [String] = []
     var rationale: Rationale?
     var preemption: PreemptionChoice?
@@ -162,8 +171,10 @@ package struct Scheduler: Sendable {
     var assessment = demands.takeAssessment(of: entry.demand)
     assessment.update(kept.wrappedValue)
     var placement = Placement(entry.pod, kept, nominations, &assessment)
-    placement.find(from: start)
-    if snapshot.nodeCount > 0 { start = (start + placement.examined) % snapshot.nodeCount }
+    placement.find(from: nextStartIndex)
+    if snapshot.nodeCount > 0 {
+      nextStartIndex = (nextStartIndex + placement.examined) % snapshot.nodeCount
+    }
     placement.score()
     var decision = Decision(verdict: Verdict(entry.pod.key))
     decision.slot = placement.choose(&random)
@@ -178,15 +189,15 @@ package struct Scheduler: Sendable {
         decision.rationale = Rationale(choice: { facts.choice })
       }
     } else if snapshot.nodeCount > 0 {
-      consult(placement, at: now, &decision)
+      runPostFilter(placement, at: now, &decision)
     }
     placement.giveBack(&assessment)
     demands.putBack(assessment)
     return decision
   }
 
-  /// Asks whether other pods could make room.
-  private mutating func consult(
+  /// Records which plugins rejected the pod, and tries preemption.
+  private mutating func runPostFilter(
     _ placement: Placement, at now: Instant, _ decision: inout Decision
   ) {
     var plugins: [String] = []
@@ -209,7 +220,8 @@ package struct Scheduler: Sendable {
     }
   }
 
-  /// Counts the pod on its node at once and has it bound.
+  /// Adds the pod to its node in the snapshot without waiting for the API server, and starts the
+  /// binding.
   private mutating func assume(
     _ entry: SchedulingQueue.Entry, _ slot: Int, _ decision: Decision, _ effects: inout Effects
   ) {
@@ -224,7 +236,7 @@ package struct Scheduler: Sendable {
     bind(Binding(pod: key, node: node, rationale: decision.rationale), &effects)
   }
 
-  private mutating func giveUp(
+  private mutating func handleFailure(
     _ entry: SchedulingQueue.Entry, _ decision: Decision, _ effects: inout Effects
   ) {
     let key = entry.pod.key

@@ -1,9 +1,10 @@
 import Resources
 import Tree
 
-/// The scheduler's result for a pod: the node that it chose and the others' scores, or each node's reason against it.
+/// The result of a scheduling attempt: the chosen node with the feasible nodes' scores, and the
+/// reason why each other node was rejected.
 package struct Verdict: Sendable {
-  /// One node that would do, with what each plugin gives it, weighted.
+  /// A feasible node with each plugin's weighted score.
   package struct Score: Sendable {
     package let node: String
     package let plugins: [(name: String, points: Int64)]
@@ -11,17 +12,18 @@ package struct Verdict: Sendable {
   }
 
   package let pod: ObjectKey
-  /// How many nodes there are.
+  /// The number of nodes in the cluster.
   package var nodeCount = 0
-  /// How many of them were looked at before there were enough that would do.
+  /// The number of nodes examined before the search had enough feasible ones.
   package var examined = 0
-  /// The names of the nodes by slot, as they were then, and which of them would do: names are looked up by who asks.
+  /// The node names by slot at the time, and the feasible nodes' slots. Names are resolved on
+  /// demand.
   private var names: [String] = []
   private var slots: [Int32] = []
   /// Each plugin's weighted score for each of these nodes.
   private var columns: [(name: String, points: [Int64])] = []
   private var totals: [Int64] = []
-  /// Nodes that will not do, in the order in which they were looked at.
+  /// The rejected nodes, in search order.
   package var rejections: [(node: String, rejection: Rejection)] = []
   /// The rejection that applies to all nodes that were not examined one by one.
   package var others: Rejection?
@@ -35,10 +37,10 @@ package struct Verdict: Sendable {
 
   package init(_ pod: ObjectKey) { self.pod = pod }
 
-  /// The nodes that would do, in the order in which they were looked at.
+  /// The feasible nodes, in search order.
   package var feasible: [String] { slots.map { names[Int($0)] } }
 
-  /// The points of each of them; nothing where only one would do and nobody needed to compare.
+  /// The feasible nodes' scores; empty if scoring was skipped, as it is for a single feasible node.
   package var scores: [Score] {
     let ordered = columns.sorted { $0.name.precedes($1.name) }
     return totals.indices.map { index in
@@ -64,15 +66,15 @@ package struct Verdict: Sendable {
     self.totals = totals
   }
 
-  /// Why a node will not do; nil for one that would, or that was not looked at.
+  /// Why a node was rejected; nil if it is feasible or was not examined.
   package func rejection(of node: String) -> Rejection? {
     rejections.first { $0.node == node }?.rejection ?? (feasible.contains(node) ? nil : others)
   }
 
-  /// Why no node will do, as events and conditions say it (`FitError.Error`).
+  /// The failure message for events and the PodScheduled condition (`FitError.Error`).
   package var message: String { preemption.isEmpty ? objections : objections + " " + preemption }
 
-  /// The part of the message that the filters give.
+  /// The filters' part of `message`, without the result of preemption.
   var objections: String {
     if nodeCount == 0 { return "no nodes available to schedule pods" }
     var text = "0/\(nodeCount) nodes are available:"
@@ -85,18 +87,19 @@ package struct Verdict: Sendable {
     return text
   }
 
-  /// `2 Insufficient cpu, 1 Too many pods`: how often each reason was given, in the byte order of these texts.
+  /// Counts the nodes for each reason, as in `1 Too many pods, 2 Insufficient cpu`. The items are
+  /// sorted as text, by bytes.
   static func histogram(_ rejections: [Rejection], _ others: Rejection?, _ nodeCount: Int)
     -> String
   {
-    var places: [String: Int] = [:]
+    var indexes: [String: Int] = [:]
     var counts: [(reason: String, count: Int)] = []
     func count(_ reasons: [String], _ number: Int) {
       for reason in reasons {
-        if let place = places[reason] {
-          counts[place].count += number
+        if let index = indexes[reason] {
+          counts[index].count += number
         } else {
-          places[reason] = counts.count
+          indexes[reason] = counts.count
           counts.append((reason, number))
         }
       }

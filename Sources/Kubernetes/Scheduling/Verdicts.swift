@@ -1,26 +1,26 @@
 import Resources
 import Simulation
 
-/// The latest verdicts: enough for whoever asks why, and no more.
+/// The latest verdict for each of the most recently examined pods, kept for `why`.
 struct Verdicts: Sendable {
-  /// Clusters with more nodes than this keep no scores by plugin.
+  /// Per-plugin scores are not kept in clusters with more nodes than this.
   static let detailLimit = 200
   private static let limit = 256
 
   private var byPod = PagedDictionary<ObjectKey, (number: Int, verdict: Verdict)>()
+  /// The verdicts' serial numbers, oldest first. An item is stale if `byPod` has another number.
   private var order: [(number: Int, pod: ObjectKey)] = []
-  private var next = 0
-  /// How many at the front of `order` are forgotten already.
+  private var lastNumber = 0
+  /// The number of items at the front of `order` that have been evicted.
   private var first = 0
 
   subscript(pod: ObjectKey) -> Verdict? { byPod[pod]?.verdict }
-  /// The newest that is kept.
   var latest: Verdict? { order.last.flatMap { byPod[$0.pod]?.verdict } }
 
   mutating func keep(_ verdict: Verdict) {
-    next += 1
-    byPod[verdict.pod] = (next, verdict)
-    order.append((next, verdict.pod))
+    lastNumber += 1
+    byPod[verdict.pod] = (lastNumber, verdict)
+    order.append((lastNumber, verdict.pod))
     while byPod.count > Self.limit, first < order.count {
       let oldest = order[first]
       first += 1
@@ -35,7 +35,8 @@ struct Verdicts: Sendable {
   mutating func forget(_ pod: ObjectKey) { byPod[pod] = nil }
 }
 
-/// Pods that are to come to a node once the pods that they displace have left it (`nominator` of the scheduling queue).
+/// Pods that are waiting for their preemption victims to leave a node (the scheduling queue's
+/// `nominator`).
 struct Nominations: Sendable {
   private var entries: [(node: String, placed: NodeRecord.Placed)] = []
 

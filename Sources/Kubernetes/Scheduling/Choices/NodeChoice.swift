@@ -3,12 +3,13 @@ import Messages
 import Resources
 import Tree
 
-/// The facts that decided a pod's node. The journal keeps them for every pod, so they are few.
+/// The facts that decided a pod's node, from which `why` builds its explanation on demand. They
+/// must stay small, because the journal keeps them for every pod.
 struct NodeChoice: Sendable {
   private struct Scored: Sendable {
     let node: Object<Node>
     let total: Int64
-    /// The requested shares of the node in percent, as the scores count them.
+    /// The node's requested CPU and memory in percent of allocatable, as scoring counts them.
     let cpu: Int64
     let memory: Int64
 
@@ -20,19 +21,21 @@ struct NodeChoice: Sendable {
     }
   }
 
-  private static let mostRejections: Int = 4
+  private static let maxDetailedRejections: Int = 4
 
   private let pod: Object<Pod>
   private let demand: PodDemand
   private let winner: Scored
-  /// The best node with a lower score, and the plugin that put it furthest behind.
+  /// The best node with a lower score, and the plugin that gave the winner its largest lead over
+  /// it.
   private var rival: (scored: Scored, plugin: String?)?
-  /// By slot.
+  /// The node names, by slot.
   private let names: [String]
   private let scores: [(slot: Int32, total: Int32)]
   private let rejected: [(node: Object<Node>, rejection: Rejection)]
+  /// The slots of the rejected nodes beyond `maxDetailedRejections`.
   private let otherRejected: [Int32]
-  /// A node that passed the filters despite its taint; the winner if it is one.
+  /// A feasible node whose taint the pod tolerates, preferring the winner.
   private var tolerated: Object<Node>?
 
   init?(_ slot: Int, _ placement: Placement, _ verdict: Verdict) {
@@ -43,11 +46,11 @@ struct NodeChoice: Sendable {
     winner = Scored(placement.snapshot[slot], total: totals[index])
     names = placement.snapshot.names
     scores = zip(placement.feasible, totals).map { ($0, Int32(clamping: $1)) }
-    rejected = placement.rejected.prefix(Self.mostRejections).map {
+    rejected = placement.rejected.prefix(Self.maxDetailedRejections).map {
       (placement.snapshot[Int($0.slot)].node, $0.rejection)
     }
-    otherRejected = placement.rejected.dropFirst(Self.mostRejections).map(\.slot)
-    // Admission gives every pod tolerations with a time limit.
+    otherRejected = placement.rejected.dropFirst(Self.maxDetailedRejections).map(\.slot)
+    // Ignore tolerations with a time limit, which admission adds to every pod.
     if demand.content.tolerations.contains(where: { $0.tolerationSeconds == nil }) {
       tolerated = ([Int32(slot)] + placement.feasible).lazy.map { placement.snapshot[Int($0)].node }
         .first { $0.spec.taints.contains { $0.effect != "PreferNoSchedule" } }
@@ -64,6 +67,7 @@ struct NodeChoice: Sendable {
 
   var choice: Choice {
     let name: String = winner.node.name
+    // Highest score first. Among equal scores the winner comes first, and the rest by name.
     let ranked: [(name: String, total: Int32)] = scores.map {
       (name: names[Int($0.slot)], total: $0.total)
     }
@@ -77,7 +81,7 @@ struct NodeChoice: Sendable {
     candidates += otherRejected.map { .init(names[Int($0)]) }
     var choice = Choice(
       .node, by: "kube-scheduler", for: pod.title, among: candidates, winner: name,
-      basis(equals: ranked.filter { $0.total == ranked[0].total }.map(\.name)))
+      basis(tiedNodes: ranked.filter { $0.total == ranked[0].total }.map(\.name)))
     choice.note = toleration
     return choice
   }
@@ -96,18 +100,19 @@ struct NodeChoice: Sendable {
       "容忍 \(taint) 只是允许 Pod 调度到 \(node.name)；要指定节点，需用 nodeSelector 或 nodeAffinity")
   }
 
-  private func basis(equals: [String]) -> Choice.Basis {
+  /// Explains what decided the choice. `tiedNodes` are the nodes with the highest score.
+  private func basis(tiedNodes: [String]) -> Choice.Basis {
     if let rival {
       let (setting, clause): (Setting, Text) = advantage(over: rival.scored, by: rival.plugin)
-      guard equals.count > 1 else { return .rule(setting, clause) }
+      guard tiedNodes.count > 1 else { return .rule(setting, clause) }
       let name: String = rival.scored.node.name
       return .tie(
-        equals,
+        tiedNodes,
         Text(
           "the choice was random. It beat \(name) because \(clause.english)",
           "结果是随机的。它胜过 \(name) 的原因是：\(clause.chinese)"))
     }
-    if equals.count > 1 { return .tie(equals) }
+    if tiedNodes.count > 1 { return .tie(tiedNodes) }
     if pod.status.nominatedNodeName == winner.node.name {
       return .rule(
         .field("status.nominatedNodeName"),
@@ -123,7 +128,8 @@ struct NodeChoice: Sendable {
             "该 Pod 是 DaemonSet \(owner) 专为该节点创建的")
           : Text("the pod's nodeAffinity names that node", "Pod 的 nodeAffinity 指定了该节点"))
     }
-    // The taint of a control plane node says the least about this pod.
+    // Prefer a rejection other than a taint, because a control plane node's taint says little about
+    // this pod.
     guard
       let other = rejected.first(where: { $0.rejection.plugin != TaintToleration.name })
         ?? rejected.last
@@ -136,7 +142,7 @@ struct NodeChoice: Sendable {
         "其他节点都没有通过过滤：\(other.node.name) \(text.chinese)"))
   }
 
-  /// A filter's rejection, as the words that follow the node's name.
+  /// Describes a filter's rejection, as a phrase that follows the node's name.
   private func objection(_ rejection: Rejection, to node: Object<Node>) -> (
     setting: Setting, text: Text
   ) {
@@ -165,10 +171,10 @@ struct NodeChoice: Sendable {
       )
     case InterPodAffinity.name:
       // Evicting a pod can resolve an anti-affinity, but not an affinity.
-      let isNear: Bool = rejection.code == .unresolvable
-      let field: String = isNear ? "podAffinity" : "podAntiAffinity"
+      let isAffinity: Bool = rejection.code == .unresolvable
+      let field: String = isAffinity ? "podAffinity" : "podAntiAffinity"
       let terms: [AffinityTerm] =
-        isNear ? demand.content.requiredAffinity : demand.content.requiredAntiAffinity
+        isAffinity ? demand.content.requiredAffinity : demand.content.requiredAntiAffinity
       let rule: String = field + (terms.count == 1 ? " " + terms[0].matcher.text : "")
       return (.selector(field), Text("violated the required " + rule, "不满足强制的 " + rule))
     default:
@@ -180,9 +186,9 @@ struct NodeChoice: Sendable {
     }
   }
 
-  /// A plugin's higher score, in terms of the setting behind it.
+  /// Explains why a plugin scored the winner above `rival`, and names the setting responsible.
   private func advantage(over rival: Scored, by plugin: String?) -> (Setting, Text) {
-    let other: String = rival.node.name
+    let rivalName: String = rival.node.name
     switch plugin {
     case NodeAffinity.name:
       let best: NodePreference? = demand.content.preferredNodes.filter {
@@ -201,20 +207,21 @@ struct NodeChoice: Sendable {
           !demand.content.tolerations.contains { $0.tolerates(taint) }
         }?.text ?? ""
       return (
-        .field("spec.tolerations"), Text("\(other) had the taint \(taint)", "\(other) 有污点 \(taint)")
+        .field("spec.tolerations"),
+        Text("\(rivalName) had the taint \(taint)", "\(rivalName) 有污点 \(taint)")
       )
     case PodTopologySpread.name:
       let keys: String = demand.content.preferredSpread.map(\.topologyKey).joined(separator: ", ")
       let zone: String = PodTopologySpread.SystemRules.zoneLabel
-      let place: Text =
+      let location: Text =
         winner.node.metadata.labels[zone] == rival.node.metadata.labels[zone]
         ? Text("it", "该节点") : Text("it or its zone", "该节点或其可用区")
       return (
         .field("spec.topologySpreadConstraints"),
         keys.isEmpty
           ? Text(
-            "replicas are spread by default, and \(place.english) had fewer of them than \(other)",
-            "调度器默认会打散副本，而\(place.chinese)上的副本比 \(other) 少")
+            "replicas are spread by default, and \(location.english) had fewer of them than \(rivalName)",
+            "调度器默认会打散副本，而\(location.chinese)上的副本比 \(rivalName) 少")
           : Text(
             "it spread the pods more evenly over \(keys), as topologySpreadConstraints asks",
             "按 topologySpreadConstraints，选该节点能让 Pod 在 \(keys) 上分布得更均匀")
@@ -228,27 +235,30 @@ struct NodeChoice: Sendable {
         .field("spec.affinity"),
         terms.isEmpty
           ? Text(
-            "the affinity rules of running pods favored it over \(other)",
-            "按现有 Pod 的亲和性规则，该节点比 \(other) 更合适")
+            "the affinity rules of running pods favored it over \(rivalName)",
+            "按现有 Pod 的亲和性规则，该节点比 \(rivalName) 更合适")
           : Text(
-            "it suited the preferred \(terms) better than \(other)", "该节点比 \(other) 更符合首选的 \(terms)"
+            "it suited the preferred \(terms) better than \(rivalName)",
+            "该节点比 \(rivalName) 更符合首选的 \(terms)"
           )
       )
     case ImageLocality.name:
       return (
         .field("image"),
-        Text("it already had more of the pod's images than \(other)", "该节点上已有的所需镜像比 \(other) 多")
+        Text(
+          "it already had more of the pod's images than \(rivalName)", "该节点上已有的所需镜像比 \(rivalName) 多"
+        )
       )
     case BalancedAllocation.name:
       return (
         .field("resources.requests"),
         Text(
-          "the pod left its CPU and memory requests better balanced than on \(other)",
-          "放入 Pod 后，该节点的 CPU 和内存请求比 \(other) 更均衡")
+          "the pod left its CPU and memory requests better balanced than on \(rivalName)",
+          "放入 Pod 后，该节点的 CPU 和内存请求比 \(rivalName) 更均衡")
       )
     default:
       let lead: Text =
-        demand.content.profile?.strategy?.kind ?? .leastAllocated == .leastAllocated
+        (demand.content.profile?.strategy?.kind ?? .leastAllocated) == .leastAllocated
         ? Text("it had more room left", "该节点的剩余空间更多")
         : Text(
           "the scheduler's scoringStrategy favored its allocation",
@@ -256,8 +266,8 @@ struct NodeChoice: Sendable {
       return (
         .field("resources.requests"),
         Text(
-          "\(lead.english): the score counted \(winner.cpu)% of its CPU and \(winner.memory)% of its memory as requested, against \(rival.cpu)% and \(rival.memory)% on \(other)",
-          "\(lead.chinese)：打分时按已请求 \(winner.cpu)% 的 CPU 和 \(winner.memory)% 的内存计算，而 \(other) 是 \(rival.cpu)% 和 \(rival.memory)%"
+          "\(lead.english): the score counted \(winner.cpu)% of its CPU and \(winner.memory)% of its memory as requested, against \(rival.cpu)% and \(rival.memory)% on \(rivalName)",
+          "\(lead.chinese)：打分时按已请求 \(winner.cpu)% 的 CPU 和 \(winner.memory)% 的内存计算，而 \(rivalName) 是 \(rival.cpu)% 和 \(rival.memory)%"
         )
       )
     }
@@ -265,7 +275,7 @@ struct NodeChoice: Sendable {
 }
 
 extension RequiredNodeAffinity {
-  /// The field that rejects a node, and what it asks for.
+  /// The pod field that rejects a node, and its selector as text.
   func unmet(by node: Object<Node>) -> (field: String, wanted: String) {
     selector.matches(node.metadata.labels)
       ? ("nodeAffinity", (terms ?? []).map(\.labels.text).joined(separator: " | "))

@@ -6,6 +6,7 @@ import Resources
 struct PreemptionChoice: Sendable {
   let preemptor: Object<Pod>
   let best: Preemption.Candidate
+  /// The criterion that singled out `best`; nil for a tie or a single candidate.
   let criterion: Preemption.Criterion?
   /// Some of the other nodes where preemption would have made room.
   let others: [Preemption.Candidate]
@@ -13,16 +14,16 @@ struct PreemptionChoice: Sendable {
   let scarce: [String]
 
   func choice(of victim: Object<Pod>) -> Choice {
-    let own: Int32 = victim.spec.priority ?? 0
-    let higher: Int32 = preemptor.spec.priority ?? 0
+    let victimPriority: Int32 = victim.spec.priority ?? 0
+    let preemptorPriority: Int32 = preemptor.spec.priority ?? 0
     let need: Text =
       scarce.first.map { Text("needed its \($0) on \(best.node)", "需要它在 \(best.node) 上占用的 \($0)") }
       ?? Text("could not run beside it on \(best.node)", "无法与它同在 \(best.node) 上运行")
     let clauses: [Text] =
       [
         Text(
-          "\(preemptor.name) has a higher priority (\(higher) against \(own)) and \(need.english)",
-          "\(preemptor.name) 的优先级更高（\(higher) 对 \(own)），且\(need.chinese)")
+          "\(preemptor.name) has a higher priority (\(preemptorPriority) against \(victimPriority)) and \(need.english)",
+          "\(preemptor.name) 的优先级更高（\(preemptorPriority) 对 \(victimPriority)），且\(need.chinese)")
       ] + [amongNodes ?? amongPods].compactMap { $0 }
     let rest: [Object<Pod>] =
       best.victims.map(\.pod) + best.spared.reversed() + others.flatMap { $0.victims.map(\.pod) }
@@ -39,6 +40,7 @@ struct PreemptionChoice: Sendable {
           clauses.map(\.chinese).joined(separator: "。"))))
   }
 
+  /// Why this node was chosen; nil if there was no other candidate.
   private var amongNodes: Text? {
     guard !others.isEmpty else { return nil }
     return switch criterion {
@@ -55,6 +57,7 @@ struct PreemptionChoice: Sendable {
     }
   }
 
+  /// How the victims were chosen on the node; nil if no pod was spared.
   private var amongPods: Text? {
     best.spared.isEmpty
       ? nil

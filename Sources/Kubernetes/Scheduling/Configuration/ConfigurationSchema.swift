@@ -6,7 +6,8 @@ enum ConfigurationSchema {
 
   private static let kind: String = "KubeSchedulerConfiguration"
 
-  /// The fields of each Go struct as `name:type`. A field without a type is a string; `any` is not checked.
+  /// The fields of each Go struct as `name:type`. A field without a type is a string; `any` is not
+  /// checked.
   private static let structs: [String: String] = [
     kind: """
     apiVersion kind parallelism:int32 leaderElection:LeaderElectionConfiguration \
@@ -35,25 +36,25 @@ enum ConfigurationSchema {
   ]
 
   static func check(_ tree: Value, text: String) throws(SchedulerConfiguration.Problem) {
-    guard let given = tree["kind"]?.string else {
+    guard let declaredKind = tree["kind"]?.string else {
       throw Problem("Object 'Kind' is missing in '\(text)'")
     }
     guard let version = tree["apiVersion"]?.string else {
       throw Problem("Object 'apiVersion' is missing in '\(text)'")
     }
-    guard given == kind, version == "kubescheduler.config.k8s.io/v1" else {
+    guard declaredKind == kind, version == "kubescheduler.config.k8s.io/v1" else {
       throw Problem(
-        "no kind \(goQuoted(given)) is registered for version \(goQuoted(version)) in scheme \"pkg/scheduler/apis/config/scheme/scheme.go:30\""
+        "no kind \(goQuoted(declaredKind)) is registered for version \(goQuoted(version)) in scheme \"pkg/scheduler/apis/config/scheme/scheme.go:30\""
       )
     }
     var unknown = try unknownFields(in: tree, kind, path: "")
     for (index, profile) in (tree["profiles"]?.array ?? []).enumerated() {
-      for (place, entry) in (profile["pluginConfig"]?.array ?? []).enumerated()
+      for (entryIndex, entry) in (profile["pluginConfig"]?.array ?? []).enumerated()
       where entry["name"]?.string == NodeResourcesFit.name {
         let found = try unknownFields(in: entry["args"] ?? .null, "NodeResourcesFitArgs", path: "")
         if found.isEmpty { continue }
         unknown.append(
-          "decoding .profiles[\(index)].pluginConfig[\(place)]: strict decoding error: decoding args for plugin NodeResourcesFit: strict decoding error: "
+          "decoding .profiles[\(index)].pluginConfig[\(entryIndex)]: strict decoding error: decoding args for plugin NodeResourcesFit: strict decoding error: "
             + found.joined(separator: ", "))
       }
     }

@@ -14,7 +14,7 @@ package struct SchedulerConfiguration: Sendable {
   package let kubeconfig: String
   /// The durations under `leaderElection`, by field name.
   package private(set) var durations: [String: GoDuration] = [:]
-  /// The valid settings that have no effect in the model.
+  /// The valid settings that are not simulated.
   package private(set) var ignored: [String] = []
 
   /// - Parameter text: The file, which some errors quote.
@@ -31,14 +31,14 @@ package struct SchedulerConfiguration: Sendable {
       }
     }
     try readProfiles(tree)
-    ignored = Self.defaults.compactMap { path, standard in
+    ignored = Self.defaults.compactMap { path, defaultValue in
       let value = tree[path.split(separator: ".").map(String.init)] ?? .null
-      return value.isNull || value == standard ? nil : path
+      return value.isNull || value == defaultValue ? nil : path
     }
     ignored += profiles.flatMap(\.ignored)
   }
 
-  /// The settings that the model has only at their default values.
+  /// The settings that are simulated only at their default values.
   private static let defaults: [(String, Value)] = [
     ("parallelism", 16), ("podInitialBackoffSeconds", 1), ("podMaxBackoffSeconds", 10),
     ("extenders", []), ("delayCacheUntilActive", false), ("enableProfiling", true),
@@ -52,8 +52,8 @@ package struct SchedulerConfiguration: Sendable {
 
   private mutating func readProfiles(_ tree: Value) throws(Problem) {
     try Self.checkPercentage(tree, path: "")
-    let given = tree["profiles"]?.array ?? []
-    let entries = given.isEmpty ? [Value.emptyObject] : given
+    let declared = tree["profiles"]?.array ?? []
+    let entries = declared.isEmpty ? [Value.emptyObject] : declared
     for (index, entry) in entries.enumerated() {
       let path = "profiles[\(index)]."
       // Only a single profile gets the default name.

@@ -6,14 +6,14 @@ import Tree
 struct SchedulingProfile: Hashable, Sendable {
   let name: String
   private(set) var filters: [String] = []
-  /// The enabled score plugins.
+  /// The weight of each enabled score plugin, by name.
   private(set) var weights: [String: Int64] = [:]
   private(set) var preempts: Bool = true
   /// Nil for the default, LeastAllocated on CPU and memory.
   private(set) var strategy: ScoringStrategy?
   /// `percentageOfNodesToScore`; 0 selects the adaptive default.
   let percentage: Int
-  /// The valid settings that have no effect in the model.
+  /// The valid settings that are not simulated.
   private(set) var ignored: [String] = []
 
   static let extensionPoints: [String] = [
@@ -61,6 +61,8 @@ struct SchedulingProfile: Hashable, Sendable {
     preempts = enabled["postFilter"]?.isEmpty == false
     for plugin in Self.plugins {
       let missing = plugin.points.filter { enabled[$0]?[plugin.name] == nil }
+      // Disabling a filter, a score or preemption is simulated. Disabling another extension point
+      // is not, unless that only skips the preparation for a disabled one.
       let unsupported = missing.first { point in
         switch point {
         case "filter", "score", "postFilter": false
@@ -74,7 +76,8 @@ struct SchedulingProfile: Hashable, Sendable {
     for entry in tree["pluginConfig"]?.array ?? [] { try read(arguments: entry) }
   }
 
-  /// The plugins at an extension point, with their weights. Settings for the point override those for `multiPoint`.
+  /// The plugins at an extension point, with their weights. Settings for the point override those
+  /// for `multiPoint`.
   private static func enabled(at point: String, _ settings: Value?)
     throws(SchedulerConfiguration.Problem) -> [String: Int64]
   {
@@ -179,7 +182,7 @@ extension PodDemand.Content {
   func runsFilter(_ plugin: String) -> Bool { profile?.filters.contains(plugin) ?? true }
 
   /// The weight of a score plugin; 0 if it is disabled.
-  func weight(of plugin: String, default standard: Int64) -> Int64 {
-    profile == nil ? standard : profile?.weights[plugin] ?? 0
+  func weight(of plugin: String, default defaultWeight: Int64) -> Int64 {
+    profile == nil ? defaultWeight : profile?.weights[plugin] ?? 0
   }
 }

@@ -1,7 +1,7 @@
 import Resources
 import Simulation
 
-/// Prefers nodes whose processor and memory would be taken to like shares
+/// Prefers nodes whose CPU and memory would be requested in similar proportions
 /// (pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go).
 enum BalancedAllocation {
   static let name = "NodeResourcesBalancedAllocation"
@@ -16,7 +16,7 @@ enum BalancedAllocation {
 
   /// The score from (requested, allocatable) pairs; allocatable must not be zero.
   static func score(cpu: (Int64, Int64), memory: (Int64, Int64)) -> Int64 {
-    // With two resources the standard deviation is half their distance.
+    // The standard deviation of two values is half their difference.
     let deviation = abs((share(cpu.0, cpu.1) - share(memory.0, memory.1)) / 2)
     return Int64((1 - deviation) * 100)
   }

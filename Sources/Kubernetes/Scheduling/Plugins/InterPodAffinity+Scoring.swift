@@ -2,7 +2,8 @@ import Resources
 import Tree
 
 extension InterPodAffinity {
-  /// The weight of each topology domain, from the preferred terms of this pod and of others (scoring.go).
+  /// The weight of each topology domain, from the preferred terms of this pod and of others
+  /// (scoring.go).
   struct ScoreState: Sendable {
     private var weights = Counts()
     private var keys: [String] = []
@@ -15,12 +16,12 @@ extension InterPodAffinity {
         for placed in info.pods where hasTerms || placed.demand.content.hasAffinity {
           let metadata = placed.pod.metadata
           if hasTerms {
-            let theirs = snapshot.companions.labels(ofNamespace: metadata.namespace)
-            add(demand.preferredAffinity, metadata, theirs, info.node, sign: 1)
-            add(demand.preferredAntiAffinity, metadata, theirs, info.node, sign: -1)
+            let otherNamespaceLabels = snapshot.companions.labels(ofNamespace: metadata.namespace)
+            add(demand.preferredAffinity, metadata, otherNamespaceLabels, info.node, sign: 1)
+            add(demand.preferredAntiAffinity, metadata, otherNamespaceLabels, info.node, sign: -1)
           }
           let other = placed.demand.content
-          // A required term of a pod that is there counts with the weight 1 (`hardPodAffinityWeight`).
+          // An existing pod's required term has weight 1 (`hardPodAffinityWeight`).
           add(other.requiredAffinity, pod.metadata, labels, info.node, sign: 1)
           add(other.preferredAffinity, pod.metadata, labels, info.node, sign: 1)
           add(other.preferredAntiAffinity, pod.metadata, labels, info.node, sign: -1)
@@ -48,14 +49,14 @@ extension InterPodAffinity {
     }
   }
 
-  /// The worst node gets 0, the best 100.
+  /// Scales scores so that the lowest is 0 and the highest is 100.
   static func normalize(_ scores: inout [Int64]) {
-    let least = scores.min() ?? 0
-    let difference = (scores.max() ?? 0) - least
+    let lowest = scores.min() ?? 0
+    let difference = (scores.max() ?? 0) - lowest
     for index in scores.indices {
       scores[index] =
         difference == 0
-        ? 0 : Int64(100 * (Double(scores[index] - least) / Double(difference)))
+        ? 0 : Int64(100 * (Double(scores[index] - lowest) / Double(difference)))
     }
   }
 }

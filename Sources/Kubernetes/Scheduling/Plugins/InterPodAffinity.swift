@@ -1,7 +1,7 @@
 import Resources
 import Tree
 
-/// Has pods near some pods and away from others (pkg/scheduler/framework/plugins/interpodaffinity).
+/// Implements pod affinity and anti-affinity (pkg/scheduler/framework/plugins/interpodaffinity).
 enum InterPodAffinity {
   static let name = "InterPodAffinity"
   static let weight: Int64 = 2
@@ -13,13 +13,13 @@ enum InterPodAffinity {
     private var numbers: [Domain: Int64] = [:]
 
     var isEmpty: Bool { numbers.isEmpty }
-    subscript(place: Domain) -> Int64 { numbers[place] ?? 0 }
+    subscript(domain: Domain) -> Int64 { numbers[domain] ?? 0 }
 
     mutating func add(_ number: Int64, _ key: String, of node: Object<Node>) {
       guard let value = node.metadata.labels[key] else { return }
-      let place = Domain(key: key, value: value)
-      let sum = self[place] + number
-      numbers[place] = sum == 0 ? nil : sum
+      let domain = Domain(key: key, value: value)
+      let sum = self[domain] + number
+      numbers[domain] = sum == 0 ? nil : sum
     }
   }
 }
@@ -30,10 +30,12 @@ extension InterPodAffinity {
     private let demand: PodDemand.Content
     private let namespaceLabels: StringMap
     private let companions: Companions
-    /// Topology domains with pods whose anti-affinity rejects this pod.
-    private var unwelcome = Counts()
-    private var near = Counts()
-    private var away = Counts()
+    /// The existing pods' anti-affinity terms that match this pod, by topology domain.
+    private var existingAntiAffinityCounts = Counts()
+    /// The existing pods that match all of this pod's affinity terms.
+    private var affinityCounts = Counts()
+    /// The existing pods that match one of this pod's anti-affinity terms.
+    private var antiAffinityCounts = Counts()
 
     init?(_ pod: Object<Pod>, _ demand: PodDemand.Content, _ snapshot: NodeSnapshot) {
       let hasTerms = !demand.requiredAffinity.isEmpty || !demand.requiredAntiAffinity.isEmpty
@@ -45,7 +47,7 @@ extension InterPodAffinity {
         if !hasTerms && info.podsWithRequiredAntiAffinity == 0 { continue }
         for placed in info.pods { count(placed, on: info.node, pod, sign: 1) }
       }
-      if !hasTerms && unwelcome.isEmpty { return nil }
+      if !hasTerms && existingAntiAffinityCounts.isEmpty { return nil }
     }
 
     private mutating func count(
@@ -53,16 +55,16 @@ extension InterPodAffinity {
     ) {
       for term in placed.demand.content.requiredAntiAffinity
       where term.matches(pod.metadata, namespaceLabels) {
-        unwelcome.add(sign, term.topologyKey, of: node)
+        existingAntiAffinityCounts.add(sign, term.topologyKey, of: node)
       }
       if demand.requiredAffinity.isEmpty && demand.requiredAntiAffinity.isEmpty { return }
       let metadata = placed.pod.metadata
       let labels = companions.labels(ofNamespace: metadata.namespace)
       if matchesAll(metadata, labels) {
-        for term in demand.requiredAffinity { near.add(sign, term.topologyKey, of: node) }
+        for term in demand.requiredAffinity { affinityCounts.add(sign, term.topologyKey, of: node) }
       }
       for term in demand.requiredAntiAffinity where term.matches(metadata, labels) {
-        away.add(sign, term.topologyKey, of: node)
+        antiAffinityCounts.add(sign, term.topologyKey, of: node)
       }
     }
 
@@ -84,12 +86,13 @@ extension InterPodAffinity {
       }
       for term in demand.requiredAntiAffinity {
         guard let value = labels[term.topologyKey] else { continue }
-        if away[Domain(key: term.topologyKey, value: value)] > 0 {
+        if antiAffinityCounts[Domain(key: term.topologyKey, value: value)] > 0 {
           return Rejection(name, .unschedulable, "node(s) didn't match pod anti-affinity rules")
         }
       }
-      if !unwelcome.isEmpty {
-        for label in labels where unwelcome[Domain(key: label.key, value: label.value)] > 0 {
+      if !existingAntiAffinityCounts.isEmpty {
+        for label in labels
+        where existingAntiAffinityCounts[Domain(key: label.key, value: label.value)] > 0 {
           return Rejection(
             name, .unschedulable, "node(s) didn't satisfy existing pods anti-affinity rules")
         }
@@ -97,18 +100,22 @@ extension InterPodAffinity {
       return nil
     }
 
+    /// True if a node with these labels satisfies the pod's required affinity.
     func isNear(_ labels: StringMap) -> Bool {
-      var areThere = true
+      var hasMatchingPods = true
       for term in demand.requiredAffinity {
         guard let value = labels[term.topologyKey] else { return false }
-        if near[Domain(key: term.topologyKey, value: value)] <= 0 { areThere = false }
+        if affinityCounts[Domain(key: term.topologyKey, value: value)] <= 0 {
+          hasMatchingPods = false
+        }
       }
-      if areThere { return true }
-      // The first pod of a group that wants to be near itself may go anywhere.
+      if hasMatchingPods { return true }
+      // The first pod of a group with affinity to itself may go anywhere, or it could never be
+      // scheduled.
       var metadata = Metadata()
       metadata.namespace = demand.namespace
       metadata.labels = demand.labels
-      return near.isEmpty && matchesAll(metadata, namespaceLabels)
+      return affinityCounts.isEmpty && matchesAll(metadata, namespaceLabels)
     }
   }
 }

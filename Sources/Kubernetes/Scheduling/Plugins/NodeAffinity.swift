@@ -1,11 +1,12 @@
 import Resources
 
-/// Has pods on nodes with the labels that they require or prefer (pkg/scheduler/framework/plugins/nodeaffinity).
+/// Filters and scores nodes by the pod's node selector and node affinity
+/// (pkg/scheduler/framework/plugins/nodeaffinity).
 enum NodeAffinity {
   static let name = "NodeAffinity"
   static let weight: Int64 = 2
 
-  /// Terms that name nodes make the others unnecessary to look at.
+  /// Restricts the search to the nodes that the pod's terms select by name, if they do.
   static func prepare(_ cycle: inout Cycle) {
     guard let names = cycle.demand.nodeNeeds.names else { return }
     if names.isEmpty {
@@ -20,7 +21,7 @@ enum NodeAffinity {
     return Rejection(name, .unresolvable, "node(s) didn't match Pod's node affinity/selector")
   }
 
-  /// The weights of the preferences that the node fulfils.
+  /// The total weight of the preferred terms that the node matches.
   static func score(_ demand: PodDemand.Content, _ info: NodeRecord) -> Int64 {
     var sum: Int64 = 0
     for preference in demand.preferredNodes where preference.term.matches(info.node) {

@@ -1,6 +1,7 @@
 import Resources
 
-/// Keeps pods apart that want the same port of the node (pkg/scheduler/framework/plugins/nodeports).
+/// Rejects nodes on which one of the pod's host ports is in use
+/// (pkg/scheduler/framework/plugins/nodeports).
 enum NodePorts {
   static let name = "NodePorts"
 
@@ -14,7 +15,7 @@ enum NodePorts {
   }
 }
 
-/// A port of the node that leads to a container (`framework.HostPortInfo`).
+/// A container's `hostPort`, with its address and protocol (`framework.HostPortInfo`).
 package struct HostPort: Hashable, Sendable {
   let address: String
   let `protocol`: String

@@ -1,26 +1,26 @@
 import Resources
 import Simulation
 
-/// Keeps pods off nodes that lack what they ask for, and prefers nodes of which least is taken
-/// (pkg/scheduler/framework/plugins/noderesources/fit.go, least_allocated.go).
+/// Rejects nodes with insufficient resources for the pod's requests, and prefers the least
+/// allocated nodes (pkg/scheduler/framework/plugins/noderesources/fit.go, least_allocated.go).
 enum NodeResourcesFit {
   static let name = "NodeResourcesFit"
   static let weight: Int64 = 1
 
   static func filter(_ demand: PodDemand.Content, _ info: NodeRecord) -> Rejection? {
-    let asked = demand.requests
+    let requests = demand.requests
     let isFull = info.pods.count + 1 > info.allowedPods
-    if asked.isNothing && !isFull { return nil }
-    let lacksCPU = asked.cpu > 0 && asked.cpu > info.allocatable.cpu -| info.requested.cpu
+    if requests.isNothing && !isFull { return nil }
+    let lacksCPU = requests.cpu > 0 && requests.cpu > info.allocatable.cpu -| info.requested.cpu
     let lacksMemory =
-      asked.memory > 0 && asked.memory > info.allocatable.memory -| info.requested.memory
+      requests.memory > 0 && requests.memory > info.allocatable.memory -| info.requested.memory
     let lacksStorage =
-      asked.storage > 0 && asked.storage > info.allocatable.storage -| info.requested.storage
+      requests.storage > 0 && requests.storage > info.allocatable.storage -| info.requested.storage
     var scarce: [String] = []
     if lacksCPU { scarce.append("cpu") }
     if lacksMemory { scarce.append("memory") }
     if lacksStorage { scarce.append("ephemeral-storage") }
-    for scalar in asked.scalars where scalar.amount > 0 {
+    for scalar in requests.scalars where scalar.amount > 0 {
       if scalar.amount > info.allocatable[scalar.name] -| info.requested[scalar.name] {
         scarce.append(scalar.name)
       }
@@ -32,7 +32,7 @@ enum NodeResourcesFit {
     return rejection
   }
 
-  /// The free share of processor and memory, of 100.
+  /// The average percentage of CPU and memory that would remain unrequested.
   static func score(_ demand: PodDemand.Content, _ info: NodeRecord) -> Int64 {
     let shares = [
       (info.scoredCPU +| demand.scoredCPU, info.allocatable.cpu),

@@ -1,9 +1,10 @@
 import Resources
 
-/// Keeps nodes from attaching more volumes than their drivers can (pkg/scheduler/framework/plugins/nodevolumelimits).
+/// Rejects nodes that would exceed a CSI driver's limit on attached volumes
+/// (pkg/scheduler/framework/plugins/nodevolumelimits).
 ///
-/// The limit of a driver is what the node's allocatable says as `attachable-volumes-csi-DRIVER`, the form before
-/// CSINode objects, of which the model has none.
+/// CSINode objects are not simulated, so the limit comes from their predecessor, the node's
+/// allocatable `attachable-volumes-csi-DRIVER`.
 enum NodeVolumeLimits {
   static let name = "NodeVolumeLimits"
 

@@ -2,56 +2,58 @@ import Resources
 import Tree
 
 extension PodTopologySpread {
-  /// How pods of a Service or a workload are spread when they say nothing themselves: over nodes, and over zones
-  /// (`systemDefaultConstraints` of plugin.go), with the counts kept up to date node by node.
+  /// Scores nodes by the default constraints, which spread the pods of a Service or workload over
+  /// nodes and zones if they have no constraints of their own (`systemDefaultConstraints` in
+  /// plugin.go). The pod counts are updated incrementally as nodes change.
   struct SystemRules: Sendable {
     static let zoneLabel = "topology.kubernetes.io/zone"
     private static let hostSkew: Int64 = 3
     private static let zoneSkew: Int64 = 5
 
-    /// One node's part.
-    private struct Share: Sendable {
-      /// The place of the node's zone; -1 without one.
+    /// A node's topology labels.
+    private struct NodeTopology: Sendable {
+      /// The index in `zones`; -1 if the node has no zone or the pod cannot run on it.
       var zone: Int16 = -1
       var hasHostname = false
     }
 
     private let rule: SpreadRule
-    private var shares: [Share] = []
-    /// Matching pods by slot; -1 where they are to be counted. Apart, since every search reads hundreds of them.
-    private var alike: [Int32] = []
-    /// How many nodes lack the label with their name.
-    private var nameless = 0
-    /// The slots that are to be counted before they are next asked for, each once.
+    private var topologies: [NodeTopology] = []
+    /// The number of matching pods by slot; -1 if it must be recounted. It is separate from
+    /// `topologies` because every search reads hundreds of these counts.
+    private var matchingPods: [Int32] = []
+    /// The number of nodes without a hostname label.
+    private var nodesWithoutHostname = 0
+    /// The slots to recount before the next scoring, without duplicates.
     private var uncounted: [Int32] = []
     private var zones: [String] = []
-    /// Matching pods by zone, on nodes where the pod may be.
+    /// The number of matching pods in each of `zones`, on nodes where the pod may run.
     private var totals: [Int64] = []
 
-    /// - Returns: nil for pods that no Service and no workload holds together.
+    /// - Returns: nil if the pod has its own constraints, or belongs to no Service or workload.
     init?(_ demand: PodDemand.Content, _ snapshot: NodeSnapshot) {
       if demand.hasSpreadRules { return nil }
       let matcher = snapshot.companions.defaultSelector(of: demand)
       if matcher.isEmpty { return nil }
       rule = SpreadRule(maxSkew: Self.hostSkew, topologyKey: hostname, matcher: matcher)
-      shares = Array(repeating: Share(), count: snapshot.slots.count)
-      alike = Array(repeating: -1, count: shares.count)
-      uncounted = shares.indices.map { Int32($0) }
+      topologies = Array(repeating: NodeTopology(), count: snapshot.slots.count)
+      matchingPods = Array(repeating: -1, count: topologies.count)
+      uncounted = topologies.indices.map { Int32($0) }
     }
 
-    /// Takes note of a change of a node.
+    /// Discards a changed node's count.
     mutating func update(_ slot: Int, _ demand: PodDemand.Content, _ snapshot: NodeSnapshot) {
-      while shares.count <= slot {
-        uncounted.append(Int32(shares.count))
-        shares.append(Share())
-        alike.append(-1)
+      while topologies.count <= slot {
+        uncounted.append(Int32(topologies.count))
+        topologies.append(NodeTopology())
+        matchingPods.append(-1)
       }
-      if alike[slot] < 0 { return }
-      let old = shares[slot]
-      if old.zone >= 0 { totals[Int(old.zone)] -= Int64(alike[slot]) }
-      if !old.hasHostname { nameless -= 1 }
-      shares[slot] = Share()
-      alike[slot] = -1
+      if matchingPods[slot] < 0 { return }
+      let old = topologies[slot]
+      if old.zone >= 0 { totals[Int(old.zone)] -= Int64(matchingPods[slot]) }
+      if !old.hasHostname { nodesWithoutHostname -= 1 }
+      topologies[slot] = NodeTopology()
+      matchingPods[slot] = -1
       uncounted.append(Int32(slot))
     }
 
@@ -60,24 +62,24 @@ extension PodTopologySpread {
     ) {
       let info = snapshot[slot]
       let labels = info.node.metadata.labels
-      var share = Share()
-      share.hasHostname = labels[hostname] != nil
+      var topology = NodeTopology()
+      topology.hasHostname = labels[hostname] != nil
       let pods = rule.count(on: info, namespace: demand.namespace)
       if let zone = labels[Self.zoneLabel] {
-        let place = zones.firstIndex(of: zone) ?? zones.count
-        if place == zones.count {
+        let zoneIndex = zones.firstIndex(of: zone) ?? zones.count
+        if zoneIndex == zones.count {
           zones.append(zone)
           totals.append(0)
         }
         // Pods on nodes where this one cannot be do not count for the zone.
         if counts(info.node, rule, demand) {
-          share.zone = Int16(place)
-          totals[place] += pods
+          topology.zone = Int16(zoneIndex)
+          totals[zoneIndex] += pods
         }
       }
-      shares[slot] = share
-      alike[slot] = Int32(clamping: pods)
-      if !share.hasHostname { nameless += 1 }
+      topologies[slot] = topology
+      matchingPods[slot] = Int32(clamping: pods)
+      if !topology.hasHostname { nodesWithoutHostname += 1 }
     }
 
     /// The nodes' scores out of 100: higher with fewer matching pods in their topology domains.
@@ -86,14 +88,15 @@ extension PodTopologySpread {
     ) -> [Int64] {
       countAll(demand, snapshot)
       if let points = hostPoints(of: feasible) {
-        return feasible.map { points[alike[Int($0)]] }
+        return feasible.map { points[matchingPods[Int($0)]] }
       }
       var scores = weighted(feasible)
       normalize(&scores)
       return scores
     }
 
-    /// Adds them, weighted, where zones play no part; false, and nothing done, where they do.
+    /// A fast path that adds the weighted scores to `totals`. Returns false and adds nothing if
+    /// `hostPoints` does not apply.
     mutating func add(
       of feasible: [Int32], _ demand: PodDemand.Content, _ snapshot: NodeSnapshot,
       to totals: inout [Int64]
@@ -101,13 +104,13 @@ extension PodTopologySpread {
       countAll(demand, snapshot)
       guard let points = hostPoints(of: feasible) else { return feasible.isEmpty }
       let weighted = points.points.map { $0 * weight }
-      let least = points.least
+      let minCount = points.minCount
       totals.withUnsafeMutableBufferPointer { totals in
-        alike.withUnsafeBufferPointer { alike in
+        matchingPods.withUnsafeBufferPointer { matchingPods in
           feasible.withUnsafeBufferPointer { feasible in
             weighted.withUnsafeBufferPointer { weighted in
               for index in feasible.indices {
-                totals[index] += weighted[Int(alike[Int(feasible[index])] - least)]
+                totals[index] += weighted[Int(matchingPods[Int(feasible[index])] - minCount)]
               }
             }
           }
@@ -120,8 +123,8 @@ extension PodTopologySpread {
       for slot in uncounted {
         if snapshot.slots[Int(slot)] == nil {
           // Treat a removed node as having its hostname label: it is never scored.
-          shares[Int(slot)].hasHostname = true
-          alike[Int(slot)] = 0
+          topologies[Int(slot)].hasHostname = true
+          matchingPods[Int(slot)] = 0
         } else {
           count(Int(slot), demand, snapshot)
         }
@@ -129,65 +132,70 @@ extension PodTopologySpread {
       uncounted.removeAll(keepingCapacity: true)
     }
 
+    /// The scores before normalization, which are higher for more matching pods. As upstream, a
+    /// constraint contributes count × ln(domains + 2) + maxSkew - 1.
     private func weighted(_ feasible: [Int32]) -> [Int64] {
       var isPresent = zones.map { _ in false }
       var isZoneless = false
       for slot in feasible {
-        let zone = shares[Int(slot)].zone
+        let zone = topologies[Int(slot)].zone
         if zone >= 0 { isPresent[Int(zone)] = true } else { isZoneless = true }
       }
       let zoneCount = isPresent.count { $0 } + (isZoneless ? 1 : 0)
       let hostWeight = NaturalLogarithm.fixed(feasible.count + 2)
       let zoneWeight = NaturalLogarithm.fixed(zoneCount + 2)
       return feasible.map { slot in
-        let share = shares[Int(slot)]
+        let topology = topologies[Int(slot)]
         var sum: Int128 = 0
-        if share.hasHostname {
-          sum += Int128(alike[Int(slot)]) * hostWeight
+        if topology.hasHostname {
+          sum += Int128(matchingPods[Int(slot)]) * hostWeight
           sum += Int128(Self.hostSkew - 1) << NaturalLogarithm.fractionBits
         }
-        if share.zone >= 0 {
-          sum += Int128(totals[Int(share.zone)]) * zoneWeight
+        if topology.zone >= 0 {
+          sum += Int128(totals[Int(topology.zone)]) * zoneWeight
           sum += Int128(Self.zoneSkew - 1) << NaturalLogarithm.fractionBits
         }
         return NaturalLogarithm.rounded(sum)
       }
     }
 
-    /// Points by how many matching pods a node has.
+    /// A table of scores by a node's number of matching pods, starting at `minCount`.
     private struct HostPoints {
-      let least: Int32
+      let minCount: Int32
       let points: [Int64]
-      subscript(alike: Int32) -> Int64 { points[Int(alike - least)] }
+      subscript(matchingPods: Int32) -> Int64 { points[Int(matchingPods - minCount)] }
     }
 
-    /// Where there are no zones, nodes with as many pods have the same points, which are worked out once; nil where there
-    /// are, or where some node lacks its hostname.
+    /// Without zones, a node's score depends only on its pod count, so each score is computed once.
+    /// Nil if there are zones or a node lacks its hostname label.
     private func hostPoints(of feasible: [Int32]) -> HostPoints? {
-      guard zones.isEmpty, nameless == 0, let (least, most) = bounds(of: feasible) else {
+      guard zones.isEmpty, nodesWithoutHostname == 0,
+        let (minCount, maxCount) = bounds(of: feasible)
+      else {
         return nil
       }
       let weight = NaturalLogarithm.fixed(feasible.count + 2)
-      var points = (least...most).map { alike in
+      var points = (minCount...maxCount).map { matchingPods in
         NaturalLogarithm.rounded(
-          Int128(alike) * weight + Int128(Self.hostSkew - 1) << NaturalLogarithm.fractionBits)
+          Int128(matchingPods) * weight + Int128(Self.hostSkew - 1) << NaturalLogarithm.fractionBits
+        )
       }
       normalize(&points)
-      return HostPoints(least: least, points: points)
+      return HostPoints(minCount: minCount, points: points)
     }
 
-    /// How many matching pods the nodes have at least and at most.
-    private func bounds(of feasible: [Int32]) -> (least: Int32, most: Int32)? {
+    /// The lowest and highest numbers of matching pods among the feasible nodes.
+    private func bounds(of feasible: [Int32]) -> (minCount: Int32, maxCount: Int32)? {
       if feasible.isEmpty { return nil }
-      return alike.withUnsafeBufferPointer { alike in
+      return matchingPods.withUnsafeBufferPointer { matchingPods in
         feasible.withUnsafeBufferPointer { feasible in
-          var least = Int32.max
-          var most = Int32.min
+          var minCount = Int32.max
+          var maxCount = Int32.min
           for slot in feasible {
-            least = min(least, alike[Int(slot)])
-            most = max(most, alike[Int(slot)])
+            minCount = min(minCount, matchingPods[Int(slot)])
+            maxCount = max(maxCount, matchingPods[Int(slot)])
           }
-          return (least, most)
+          return (minCount, maxCount)
         }
       }
     }

@@ -8,7 +8,7 @@ extension PodTopologySpread {
     private var tally = Tally()
     private var weights: [Int128] = []
 
-    /// - Parameter feasible: the slots of the nodes that are left.
+    /// - Parameter feasible: the slots of the nodes that passed the filters.
     init?(_ demand: PodDemand.Content, _ snapshot: NodeSnapshot, feasible: [Int32]) {
       rules = demand.preferredSpread
       if rules.isEmpty { return nil }
@@ -17,7 +17,7 @@ extension PodTopologySpread {
       for info in snapshot.nodes where hasAllLabels(info.node, rules) { count(info, demand) }
     }
 
-    /// Nodes that lack a label of a rule are left out.
+    /// True if a node lacks a rule's topology label, which excludes it from scoring.
     func isIgnored(_ node: Object<Node>) -> Bool { !hasAllLabels(node, rules) }
 
     /// Weights the rules: the more topology domains a rule has, the more each pod counts.
@@ -30,9 +30,9 @@ extension PodTopologySpread {
         counted += 1
         for (index, rule) in rules.enumerated() where rule.topologyKey != hostname {
           let value = node.metadata.labels[rule.topologyKey] ?? ""
-          let place = Domain(key: rule.topologyKey, value: value)
-          if tally.index(of: place) == nil {
-            tally.add(0, to: place)
+          let domain = Domain(key: rule.topologyKey, value: value)
+          if tally.index(of: domain) == nil {
+            tally.add(0, to: domain)
             sizes[index] += 1
           }
         }
@@ -45,13 +45,13 @@ extension PodTopologySpread {
     private mutating func count(_ info: NodeRecord, _ demand: PodDemand.Content) {
       for rule in rules where rule.topologyKey != hostname && counts(info.node, rule, demand) {
         let value = info.node.metadata.labels[rule.topologyKey] ?? ""
-        let place = Domain(key: rule.topologyKey, value: value)
-        guard tally.index(of: place) != nil else { continue }
-        tally.add(rule.count(on: info, namespace: demand.namespace), to: place)
+        let domain = Domain(key: rule.topologyKey, value: value)
+        guard tally.index(of: domain) != nil else { continue }
+        tally.add(rule.count(on: info, namespace: demand.namespace), to: domain)
       }
     }
 
-    /// Matching pods in the node's places, weighted.
+    /// The weighted number of matching pods in the node's topology domains. Lower is better.
     func score(_ demand: PodDemand.Content, _ info: NodeRecord) -> Int64 {
       var sum: Int128 = 0
       let labels = info.node.metadata.labels
@@ -68,34 +68,34 @@ extension PodTopologySpread {
     }
   }
 
-  /// Fewer pods are better.
+  /// Scales scores to at most 100 and inverts them, so that the node with the fewest pods wins.
   static func normalize(_ scores: inout [Int64]) {
-    guard let most = scores.max(), let least = scores.min() else { return }
-    // Neighbours mostly have the same score, and a division costs more than a comparison.
-    var score = least
-    var normal: Int64 = 100
+    guard let highest = scores.max(), let lowest = scores.min() else { return }
+    // Adjacent nodes usually have the same score, and a comparison is cheaper than a division.
+    var score = lowest
+    var normalized: Int64 = 100
     for index in scores.indices {
       if scores[index] != score {
         score = scores[index]
-        normal = 100 * (most + least - score) / most
+        normalized = 100 * (highest + lowest - score) / highest
       }
-      scores[index] = normal
+      scores[index] = normalized
     }
   }
 
-  /// Fewer pods are better; nodes that are left out get nothing.
+  /// Like `normalize(_:)`, but ignored nodes get 0 and do not affect the scale.
   static func normalize(_ scores: inout [Int64], ignored: [Bool]) {
-    var least = Int64.max
-    var most: Int64 = 0
+    var lowest = Int64.max
+    var highest: Int64 = 0
     for (index, score) in scores.enumerated() where !ignored[index] {
-      least = min(least, score)
-      most = max(most, score)
+      lowest = min(lowest, score)
+      highest = max(highest, score)
     }
     for index in scores.indices {
       if ignored[index] {
         scores[index] = 0
       } else {
-        scores[index] = most == 0 ? 100 : 100 * (most + least - scores[index]) / most
+        scores[index] = highest == 0 ? 100 : 100 * (highest + lowest - scores[index]) / highest
       }
     }
   }

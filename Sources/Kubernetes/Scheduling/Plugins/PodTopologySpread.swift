@@ -1,7 +1,8 @@
 import Resources
 import Tree
 
-/// Spreads pods over zones, nodes or any other places (pkg/scheduler/framework/plugins/podtopologyspread).
+/// Spreads pods over topology domains, such as zones or nodes
+/// (pkg/scheduler/framework/plugins/podtopologyspread).
 enum PodTopologySpread {
   static let name = "PodTopologySpread"
   static let weight: Int64 = 2
@@ -13,26 +14,26 @@ enum PodTopologySpread {
     let value: String
   }
 
-  /// Matching pods by place.
+  /// The number of matching pods in each topology domain.
   struct Tally: Sendable {
     private var indexes: [Domain: Int] = [:]
     private(set) var counts: [Int64] = []
     private var keys: [String] = []
 
-    func index(of place: Domain) -> Int? { indexes[place] }
-    func count(_ place: Domain) -> Int64? { indexes[place].map { counts[$0] } }
+    func index(of domain: Domain) -> Int? { indexes[domain] }
+    func count(_ domain: Domain) -> Int64? { indexes[domain].map { counts[$0] } }
 
-    mutating func add(_ count: Int64, to place: Domain) {
-      if let index = indexes[place] {
+    mutating func add(_ count: Int64, to domain: Domain) {
+      if let index = indexes[domain] {
         counts[index] += count
       } else {
-        indexes[place] = counts.count
+        indexes[domain] = counts.count
         counts.append(count)
-        keys.append(place.key)
+        keys.append(domain.key)
       }
     }
 
-    /// How many places there are of a key, and the least count among them.
+    /// The number of domains with a topology key, and the lowest pod count among them.
     func domains(of key: String) -> (count: Int, least: Int64) {
       var count = 0
       var least = Int64(Int32.max)
@@ -49,7 +50,7 @@ enum PodTopologySpread {
     return rules.allSatisfy { labels[$0.topologyKey] != nil }
   }
 
-  /// True when pods on the node count for a rule at all.
+  /// True if a rule's `nodeAffinityPolicy` and `nodeTaintsPolicy` include the node in its counts.
   static func counts(_ node: Object<Node>, _ rule: SpreadRule, _ demand: PodDemand.Content) -> Bool
   {
     if rule.honorsNodeAffinity, !demand.nodeNeeds.match(node) { return false }
@@ -63,7 +64,7 @@ extension PodTopologySpread {
     private let rules: [SpreadRule]
     private let isSelfMatching: [Bool]
     private var tally = Tally()
-    /// The least count of each rule.
+    /// For each rule, the lowest count in any domain, or 0 if there are fewer than `minDomains`.
     private var least: [Int64] = []
 
     init?(_ demand: PodDemand.Content, _ snapshot: NodeSnapshot) {
@@ -71,21 +72,21 @@ extension PodTopologySpread {
       rules = demand.requiredSpread
       isSelfMatching = rules.map { $0.matcher.matches(demand.labels) }
       for info in snapshot.nodes where hasAllLabels(info.node, rules) {
-        // Two rules about one place both write its count, as upstream does.
-        var counted: [(place: Domain, count: Int64)] = []
+        // If two rules share a topology key, the later count overwrites the earlier, as upstream.
+        var counted: [(domain: Domain, count: Int64)] = []
         for rule in rules where counts(info.node, rule, demand) {
-          let place = Domain(
+          let domain = Domain(
             key: rule.topologyKey, value: info.node.metadata.labels[rule.topologyKey] ?? "")
           let count = rule.count(on: info, namespace: demand.namespace)
-          counted.removeAll { $0.place == place }
-          counted.append((place, count))
+          counted.removeAll { $0.domain == domain }
+          counted.append((domain, count))
         }
-        for entry in counted { tally.add(entry.count, to: entry.place) }
+        for entry in counted { tally.add(entry.count, to: entry.domain) }
       }
-      findLeast()
+      updateMinimums()
     }
 
-    private mutating func findLeast() {
+    private mutating func updateMinimums() {
       least = rules.map { rule in
         let domains = tally.domains(of: rule.topologyKey)
         return domains.count < rule.minDomains ? 0 : domains.least
@@ -100,7 +101,8 @@ extension PodTopologySpread {
         : Rejection(name, .unschedulable, message)
     }
 
-    /// The first rule that a node breaks.
+    /// The first rule that the pod would violate on a node, with the count in the node's domain and
+    /// the global minimum. Both are 0 if the node lacks the topology label.
     func violation(_ info: NodeRecord) -> (rule: SpreadRule, count: Int64, least: Int64)? {
       for (index, rule) in rules.enumerated() {
         guard let value = info.node.metadata.labels[rule.topologyKey] else { return (rule, 0, 0) }
@@ -120,7 +122,7 @@ extension PodTopologySpread {
         let value = node.metadata.labels[rule.topologyKey] ?? ""
         tally.add(sign, to: Domain(key: rule.topologyKey, value: value))
       }
-      findLeast()
+      updateMinimums()
     }
   }
 }

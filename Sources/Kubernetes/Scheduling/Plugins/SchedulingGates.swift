@@ -1,6 +1,7 @@
 import Resources
 
-/// Keeps pods out of the queue until their gates are taken away (pkg/scheduler/framework/plugins/schedulinggates).
+/// Keeps a pod out of the active queue until its scheduling gates are removed
+/// (pkg/scheduler/framework/plugins/schedulinggates).
 enum SchedulingGates {
   static let name = "SchedulingGates"
 

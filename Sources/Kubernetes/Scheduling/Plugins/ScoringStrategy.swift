@@ -1,7 +1,8 @@
 import Simulation
 
-/// How NodeResourcesFit scores a node when a profile configures it (`most_allocated.go`, `least_allocated.go` and
-/// `requested_to_capacity_ratio.go` in pkg/scheduler/framework/plugins/noderesources).
+/// How NodeResourcesFit scores a node when a profile configures it (`most_allocated.go`,
+/// `least_allocated.go` and `requested_to_capacity_ratio.go` in
+/// pkg/scheduler/framework/plugins/noderesources).
 struct ScoringStrategy: Hashable, Sendable {
   struct Resource: Hashable, Sendable {
     let name: String
@@ -43,8 +44,8 @@ struct ScoringStrategy: Hashable, Sendable {
     return sum / weights
   }
 
-  /// The node's requests including the pod's, and its allocatable amount. An extended resource counts only for a pod
-  /// that requests it.
+  /// The node's requests including the pod's, and its allocatable amount. An extended resource
+  /// counts only for a pod that requests it.
   private static func amounts(of name: String, _ demand: PodDemand.Content, _ info: NodeRecord)
     -> (Int64, Int64)
   {

@@ -1,7 +1,7 @@
 import Resources
 
-/// Keeps pods off nodes whose taints they do not tolerate, and prefers nodes with fewer soft ones
-/// (pkg/scheduler/framework/plugins/tainttoleration).
+/// Rejects nodes with taints that the pod does not tolerate, and prefers nodes with fewer
+/// untolerated PreferNoSchedule taints (pkg/scheduler/framework/plugins/tainttoleration).
 enum TaintToleration {
   static let name = "TaintToleration"
   static let weight: Int64 = 3
@@ -12,14 +12,14 @@ enum TaintToleration {
       name, .unresolvable, "node(s) had untolerated taint {\(taint.key): \(taint.value)}")
   }
 
-  /// The first taint that would keep the pod away.
+  /// The first NoSchedule or NoExecute taint that is not tolerated.
   static func untolerated(_ node: Object<Node>, _ tolerations: [Toleration]) -> Taint? {
     node.body.spec.taints.first { taint in
       taint.effect != "PreferNoSchedule" && !tolerations.contains { $0.tolerates(taint) }
     }
   }
 
-  /// The number of soft taints that the pod does not tolerate.
+  /// The number of PreferNoSchedule taints that the pod does not tolerate.
   static func score(_ demand: PodDemand.Content, _ info: NodeRecord) -> Int64 {
     var count: Int64 = 0
     for taint in info.node.body.spec.taints where taint.effect == "PreferNoSchedule" {

@@ -1,15 +1,17 @@
 import Resources
 import Tree
 
-/// Has pods where their claims' volumes are or can be made (pkg/scheduler/framework/plugins/volumebinding).
+/// Rejects nodes on which the pod's claims have no reachable volume and cannot get one
+/// (pkg/scheduler/framework/plugins/volumebinding).
 enum VolumeBinding {
   static let name = "VolumeBinding"
 
   /// The state of one pod's claims.
   struct State: Sendable {
     var bound: [StorageView.Volume] = []
-    /// Claims that wait for the pod's node.
+    /// Unbound claims whose class is WaitForFirstConsumer.
     var delayed: [StorageView.Claim] = []
+    /// The names of all of the pod's claims.
     var names: [String] = []
   }
 
@@ -29,16 +31,16 @@ enum VolumeBinding {
     for name in cycle.demand.claims {
       let key = ObjectKey(cycle.demand.namespace, name)
       guard let claim = snapshot.storage.claims[key] else {
-        return object(&cycle, "persistentvolumeclaim \"\(name)\" not found")
+        return rejectPod(&cycle, "persistentvolumeclaim \"\(name)\" not found")
       }
       if claim.phase == "Lost" {
-        return object(
+        return rejectPod(
           &cycle,
           "persistentvolumeclaim \"\(name)\" bound to non-existent persistentvolume \"\(claim.volumeName)\""
         )
       }
       if claim.isBeingDeleted {
-        return object(&cycle, "persistentvolumeclaim \"\(name)\" is being deleted")
+        return rejectPod(&cycle, "persistentvolumeclaim \"\(name)\" is being deleted")
       }
       if claim.isBound {
         guard let volume = snapshot.storage.volume(claim.volumeName) else { continue }
@@ -49,7 +51,7 @@ enum VolumeBinding {
         isUnbound = true
       }
     }
-    if isUnbound { return object(&cycle, "pod has unbound immediate PersistentVolumeClaims") }
+    if isUnbound { return rejectPod(&cycle, "pod has unbound immediate PersistentVolumeClaims") }
     cycle.volumes = state
   }
 
@@ -58,7 +60,7 @@ enum VolumeBinding {
     return storage.storageClass(name)?.waitsForConsumer ?? false
   }
 
-  private static func object(_ cycle: inout Cycle, _ reason: String) {
+  private static func rejectPod(_ cycle: inout Cycle, _ reason: String) {
     cycle.obstacle = Rejection(name, .unresolvable, reason)
   }
 
@@ -83,7 +85,8 @@ enum VolumeBinding {
     return reasons.isEmpty ? nil : Rejection(name, .unresolvable, reasons)
   }
 
-  /// The smallest unclaimed volume that satisfies the claim on this node, or on any (`FindMatchingVolume`).
+  /// The smallest unclaimed volume that satisfies the claim on this node, or on any
+  /// (`FindMatchingVolume`).
   static func match(
     _ claim: StorageView.Claim, on node: Object<Node>?, _ storage: StorageView,
     except taken: [String] = []

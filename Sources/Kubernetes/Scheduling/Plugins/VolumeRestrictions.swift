@@ -1,6 +1,7 @@
 import Resources
 
-/// Keeps a claim that one pod alone may use to one pod (pkg/scheduler/framework/plugins/volumerestrictions).
+/// Restricts a ReadWriteOncePod claim to one pod
+/// (pkg/scheduler/framework/plugins/volumerestrictions).
 enum VolumeRestrictions {
   static let name = "VolumeRestrictions"
 

@@ -1,6 +1,7 @@
 import Resources
 
-/// Has pods in the zones of their volumes (pkg/scheduler/framework/plugins/volumezone).
+/// Rejects nodes outside the zones and regions of the pod's volumes
+/// (pkg/scheduler/framework/plugins/volumezone).
 enum VolumeZone {
   static let name = "VolumeZone"
   static let labels = [
@@ -9,11 +10,11 @@ enum VolumeZone {
   ]
 
   static func filter(_ info: NodeRecord, _ state: VolumeBinding.State) -> Rejection? {
-    let own = info.node.metadata.labels
-    guard labels.contains(where: { own[$0] != nil }) else { return nil }
+    let nodeLabels = info.node.metadata.labels
+    guard labels.contains(where: { nodeLabels[$0] != nil }) else { return nil }
     for volume in state.bound {
       for zone in volume.zones {
-        if own[zone.key].map({ zone.values.contains($0) }) ?? false { continue }
+        if nodeLabels[zone.key].map({ zone.values.contains($0) }) ?? false { continue }
         return Rejection(name, .unresolvable, "node(s) had no available volume zone")
       }
     }

@@ -3,15 +3,17 @@ import Resources
 import Simulation
 import Store
 
-/// Pods that wait for a node: those that are next, those that wait out a back-off and those that no node would take
-/// (pkg/scheduler/backend/queue).
+/// The pods that are waiting to be scheduled (pkg/scheduler/backend/queue).
+///
+/// `entries` is the source of truth. When a pod moves to another subqueue, its old list item stays
+/// behind and is skipped later, because its ticket no longer matches the entry's.
 package struct SchedulingQueue: Sendable {
-  /// Where a pod waits.
+  /// The state of a queued pod.
   enum Subqueue: Hashable, Sendable {
     case active, backoff, unschedulable
-    /// A scheduling gate holds it.
+    /// The pod has a scheduling gate.
     case gated
-    /// A node is chosen and the API server is being told.
+    /// A node has been chosen and the binding is in progress.
     case binding
   }
 
@@ -20,11 +22,11 @@ package struct SchedulingQueue: Sendable {
     var demand: PodDemand
     var place = Subqueue.active
     var attempts = 0
-    /// When it was last put where it waits.
+    /// When the pod last became active or unschedulable.
     var since = Instant.zero
-    /// The plugins that objected the last time.
+    /// The plugins that rejected the pod in its last attempt.
     var objectors: [String] = []
-    /// Tells a later stay in a list from an earlier one.
+    /// A serial number for the pod's latest move, which identifies its current list item.
     var ticket = 0
   }
 
@@ -41,18 +43,18 @@ package struct SchedulingQueue: Sendable {
   private static let leftoverAge = Milliseconds.seconds(300)
 
   private var entries = PagedDictionary<ObjectKey, Entry>()
-  /// By descending priority: the pods that are next, in the order of their coming.
+  /// The active pods, in one FIFO queue for each priority, highest first.
   private var lanes: [(priority: Int32, waiting: PagedQueue<(key: ObjectKey, ticket: Int)>)] = []
   private var backoffs = Heap<Backoff>()
   private var unschedulable: [(key: ObjectKey, ticket: Int)] = []
-  private var tickets = 0
+  private var lastTicket = 0
 
   package var count: Int { entries.count }
   var hasUnschedulable: Bool { !unschedulable.isEmpty }
 
   subscript(key: ObjectKey) -> Entry? { entries[key] }
 
-  /// Pods that could be taken at once.
+  /// True if the active queue has items, although they may all be stale.
   var hasNext: Bool { lanes.contains { !$0.waiting.isEmpty } }
 
   // MARK: Changes
@@ -63,23 +65,23 @@ package struct SchedulingQueue: Sendable {
 
   mutating func activate(_ key: ObjectKey, at now: Instant) {
     guard var entry = entries[key] else { return }
-    tickets += 1
+    lastTicket += 1
     entry.place = .active
-    entry.ticket = tickets
+    entry.ticket = lastTicket
     entry.since = now
     let priority = entry.demand.content.priority
     entries[key] = entry
-    let place = lanes.firstIndex { $0.priority <= priority } ?? lanes.count
-    if place == lanes.count || lanes[place].priority != priority {
-      lanes.insert((priority, PagedQueue()), at: place)
+    let index = lanes.firstIndex { $0.priority <= priority } ?? lanes.count
+    if index == lanes.count || lanes[index].priority != priority {
+      lanes.insert((priority, PagedQueue()), at: index)
     }
-    lanes[place].waiting.append((key, tickets))
+    lanes[index].waiting.append((key, lastTicket))
   }
 
-  /// The pod with the highest priority that has waited longest.
+  /// Pops the longest-waiting pod of the highest priority, and counts an attempt for it.
   mutating func next() -> ObjectKey? {
-    for place in lanes.indices {
-      while let first = lanes[place].waiting.popFirst() {
+    for index in lanes.indices {
+      while let first = lanes[index].waiting.popFirst() {
         guard let entry = entries[first.key], entry.ticket == first.ticket, entry.place == .active
         else { continue }
         entries[first.key]?.attempts += 1
@@ -90,18 +92,20 @@ package struct SchedulingQueue: Sendable {
     return nil
   }
 
+  /// Moves a pod to the unschedulable list.
   mutating func park(_ key: ObjectKey, _ objectors: [String], at now: Instant) {
     guard var entry = entries[key] else { return }
-    tickets += 1
+    lastTicket += 1
     entry.place = .unschedulable
-    entry.ticket = tickets
+    entry.ticket = lastTicket
     entry.since = now
     entry.objectors = objectors
     entries[key] = entry
-    unschedulable.append((key, tickets))
+    unschedulable.append((key, lastTicket))
   }
 
-  /// Has a pod wait out its back-off, and says how long that is.
+  /// Moves a pod to the backoff queue and returns the remaining delay. If its backoff has already
+  /// expired, activates the pod and returns nil.
   mutating func backOff(_ key: ObjectKey, at now: Instant) -> Milliseconds? {
     guard let entry = entries[key] else { return nil }
     let until = entry.since + Self.backoff(after: entry.attempts)
@@ -109,14 +113,15 @@ package struct SchedulingQueue: Sendable {
       activate(key, at: now)
       return nil
     }
-    tickets += 1
+    lastTicket += 1
     entries[key]?.place = .backoff
-    entries[key]?.ticket = tickets
-    backoffs.insert(Backoff(until: until, ticket: tickets, key: key))
+    entries[key]?.ticket = lastTicket
+    backoffs.insert(Backoff(until: until, ticket: lastTicket, key: key))
     return until - now
   }
 
-  /// One second, doubled with each attempt, at most ten (`podInitialBackoffSeconds`, `podMaxBackoffSeconds`).
+  /// One second, doubled with each attempt, at most ten (`podInitialBackoffSeconds`,
+  /// `podMaxBackoffSeconds`).
   static func backoff(after attempts: Int) -> Milliseconds {
     .seconds(min(10, 1 << Int64(max(0, min(attempts - 1, 4)))))
   }
@@ -130,14 +135,15 @@ package struct SchedulingQueue: Sendable {
     }
   }
 
-  /// Takes pods out of those that no node would take; gives back the shortest time until one of them is due.
-  mutating func move(at now: Instant, where isHelped: (Entry) -> Bool) -> Milliseconds? {
+  /// Moves the matching unschedulable pods to the backoff or active queue. Returns the shortest
+  /// remaining backoff among them, if any.
+  mutating func move(at now: Instant, where shouldRetry: (Entry) -> Bool) -> Milliseconds? {
     let before = unschedulable
     unschedulable = []
     var soonest: Milliseconds?
     for item in before {
       guard let entry = entries[item.key], entry.ticket == item.ticket else { continue }
-      if !isHelped(entry) {
+      if !shouldRetry(entry) {
         unschedulable.append(item)
       } else if let delay = backOff(item.key, at: now) {
         soonest = min(soonest ?? delay, delay)
@@ -146,13 +152,15 @@ package struct SchedulingQueue: Sendable {
     return soonest
   }
 
-  /// Takes out pods that have waited five minutes without anything happening (`flushUnschedulablePodsLeftover`).
+  /// Retries the pods that have been unschedulable for five minutes
+  /// (`flushUnschedulablePodsLeftover`).
   mutating func moveLeftovers(at now: Instant) -> Milliseconds? {
     move(at: now) { now - $0.since >= Self.leftoverAge }
   }
 }
 
-/// A queue in pages: a copy shares them, and taking the first element writes nothing but a number.
+/// A FIFO queue whose copies share their pages. Popping only advances an index, so it copies no
+/// page.
 struct PagedQueue<Element: Sendable>: Sendable {
   private var elements = PagedArray<Element>()
   private var first = 0

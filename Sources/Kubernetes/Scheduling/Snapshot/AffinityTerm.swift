@@ -1,7 +1,7 @@
 import ClusterAPI
 import Resources
 
-/// One term of a pod's affinity to other pods, made ready to be asked often (`framework.AffinityTerm`).
+/// A pod affinity or anti-affinity term with its selectors parsed (`framework.AffinityTerm`).
 package struct AffinityTerm: Hashable, Sendable {
   let namespaces: [String]
   let namespaceMatcher: Selector
@@ -11,9 +11,9 @@ package struct AffinityTerm: Hashable, Sendable {
   let weight: Int64
 
   init(_ term: PodAffinityTerm, weight: Int64 = 1, of pod: Metadata) {
-    // A term without namespaces and without a selector for them means the pod's own.
-    let isOwn = term.namespaces.isEmpty && term.namespaceSelector == nil
-    namespaces = isOwn ? [pod.namespace] : term.namespaces
+    // A term with neither `namespaces` nor `namespaceSelector` applies to the pod's own namespace.
+    let usesPodNamespace = term.namespaces.isEmpty && term.namespaceSelector == nil
+    namespaces = usesPodNamespace ? [pod.namespace] : term.namespaces
     namespaceMatcher = Selector(term.namespaceSelector)
     var matcher = Selector(term.labelSelector)
     for key in term.matchLabelKeys {
@@ -37,7 +37,7 @@ package struct AffinityTerm: Hashable, Sendable {
   }
 }
 
-/// One constraint on how pods are spread, made ready to be asked often.
+/// A topology spread constraint with its selector parsed.
 package struct SpreadRule: Hashable, Sendable {
   let maxSkew: Int64
   let topologyKey: String
@@ -59,7 +59,7 @@ package struct SpreadRule: Hashable, Sendable {
     honorsTaints = constraint.nodeTaintsPolicy == "Honor"
   }
 
-  /// A rule that the scheduler makes for pods of a Service or a workload.
+  /// A default constraint for the pods of a Service or workload.
   init(maxSkew: Int64, topologyKey: String, matcher: Selector) {
     self.maxSkew = maxSkew
     self.topologyKey = topologyKey
@@ -69,11 +69,11 @@ package struct SpreadRule: Hashable, Sendable {
     honorsTaints = false
   }
 
-  /// Pods of a namespace on a node that count; those that are being deleted do not.
+  /// The number of matching pods in `namespace` on a node, excluding those being deleted.
   func count(on info: NodeRecord, namespace: String) -> Int64 {
     if matcher.isEmpty { return 0 }
     var count: Int64 = 0
-    // Pods of one demand have its namespace and its labels.
+    // Pods that share a demand have the same namespace and labels.
     for tally in info.tallies
     where tally.demand.content.namespace == namespace
       && matcher.matches(tally.demand.content.labels)

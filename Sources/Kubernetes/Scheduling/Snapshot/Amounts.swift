@@ -1,9 +1,10 @@
 import Resources
 import Tree
 
-/// Amounts of resources as the scheduler adds them up, after `framework.Resource` (pkg/scheduler/framework/types.go).
+/// Amounts of resources as the scheduler adds them up, after `framework.Resource`
+/// (pkg/scheduler/framework/types.go).
 package struct Amounts: Hashable, Sendable {
-  /// Any other resource, extended ones and huge pages.
+  /// Any other resource, such as an extended resource or huge pages.
   package struct Scalar: Hashable, Sendable {
     package let name: String
     package var amount: Int64
@@ -32,7 +33,8 @@ package struct Amounts: Hashable, Sendable {
     }
   }
 
-  /// A quantity beyond 64 bits wraps, as upstream. If that makes it negative, it must not free any room.
+  /// Clamps an amount at 0. A quantity beyond 64 bits wraps, as upstream, and a negative result
+  /// must not free any capacity.
   static func counted(_ amount: Int64) -> Int64 { max(0, amount) }
 
   package subscript(name: String) -> Int64 {
@@ -41,11 +43,11 @@ package struct Amounts: Hashable, Sendable {
       return 0
     }
     set {
-      if let place = scalars.firstIndex(where: { $0.name == name }) {
-        scalars[place].amount = newValue
+      if let index = scalars.firstIndex(where: { $0.name == name }) {
+        scalars[index].amount = newValue
       } else {
-        let place = scalars.firstIndex { name.precedes($0.name) } ?? scalars.count
-        scalars.insert(Scalar(name: name, amount: newValue), at: place)
+        let index = scalars.firstIndex { name.precedes($0.name) } ?? scalars.count
+        scalars.insert(Scalar(name: name, amount: newValue), at: index)
       }
     }
   }

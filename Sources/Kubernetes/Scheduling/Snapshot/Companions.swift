@@ -3,8 +3,8 @@ import Resources
 import Simulation
 import Tree
 
-/// The data that plugins need from objects other than nodes and pods: namespaces' labels, Services, workloads'
-/// selectors, disruption budgets.
+/// The data that plugins need from objects other than nodes and pods: namespaces' labels, Services,
+/// workloads' selectors, disruption budgets.
 struct Companions: Sendable {
   private var namespaces: [String: StringMap] = [:]
   /// The selectors of Services, by namespace.
@@ -12,7 +12,7 @@ struct Companions: Sendable {
   /// The selectors of workloads, by kind and key.
   private var workloads = PagedDictionary<String, Selector>()
   private(set) var budgets: [DisruptionBudget] = []
-  /// Counts up whenever a selector changes.
+  /// Increases whenever a Service's or workload's selector changes.
   private(set) var revision = 0
 
   func labels(ofNamespace name: String) -> StringMap { namespaces[name] ?? StringMap() }
@@ -21,9 +21,9 @@ struct Companions: Sendable {
 
   mutating func setService(_ key: ObjectKey, _ selector: StringMap?) {
     var known = services[key.namespace] ?? []
-    if let place = known.firstIndex(where: { $0.name == key.name }) {
-      if known[place].selector == selector { return }
-      known.remove(at: place)
+    if let index = known.firstIndex(where: { $0.name == key.name }) {
+      if known[index].selector == selector { return }
+      known.remove(at: index)
     } else if selector == nil {
       return
     }
@@ -40,11 +40,12 @@ struct Companions: Sendable {
   }
 
   mutating func setBudget(_ key: ObjectKey, _ budget: DisruptionBudget?) {
-    if let place = budgets.firstIndex(where: { $0.key == key }) { budgets.remove(at: place) }
+    if let index = budgets.firstIndex(where: { $0.key == key }) { budgets.remove(at: index) }
     if let budget { budgets.append(budget) }
   }
 
-  /// Selects the pods that belong together with one (`helper.DefaultSelector` of pkg/scheduler/framework/plugins/helper/spread.go).
+  /// The selector for default spreading, which combines those of the pod's Services and its owner
+  /// (`helper.DefaultSelector` in pkg/scheduler/framework/plugins/helper/spread.go).
   func defaultSelector(of demand: PodDemand.Content) -> Selector {
     var labels = StringMap()
     for service in services[demand.namespace] ?? [] where !service.selector.isEmpty {
@@ -59,7 +60,7 @@ struct Companions: Sendable {
   }
 }
 
-/// How many pods of a set may be evicted for now (`PodDisruptionBudget`).
+/// The fields of a PodDisruptionBudget that preemption needs.
 struct DisruptionBudget: Sendable {
   let key: ObjectKey
   let matcher: Selector

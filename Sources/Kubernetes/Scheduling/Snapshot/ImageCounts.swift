@@ -1,6 +1,6 @@
 import Resources
 
-/// On how many nodes each image is (`ImageStateSummary`).
+/// The number of nodes that have each image (`ImageStateSummary`).
 struct ImageCounts: Sendable {
   private var nodes: [String: Int] = [:]
 

@@ -1,15 +1,15 @@
 import Resources
 import Tree
 
-/// One node with the sums over the pods on it (`framework.NodeInfo`).
+/// A node, its pods and their total requests (`framework.NodeInfo`).
 package struct NodeRecord: Sendable {
-  /// A pod that is on a node, or that the scheduler has just put there.
+  /// A pod that is bound to a node, or that the scheduler assumes to be.
   package struct Placed: Sendable {
     package let pod: Object<Pod>
     package let demand: PodDemand
   }
 
-  /// Pods that are alike.
+  /// The number of pods that share one demand.
   struct Tally: Sendable {
     let demand: PodDemand
     var count: Int64
@@ -17,7 +17,7 @@ package struct NodeRecord: Sendable {
 
   package var node: Object<Node> { didSet { readNode() } }
   package private(set) var pods: [Placed] = []
-  /// How many pods of each demand there are that are not being deleted: what spreading counts.
+  /// The pod counts that topology spreading uses. They exclude pods that are being deleted.
   private(set) var tallies: [Tally] = []
   package private(set) var allocatable = Amounts()
   package private(set) var allowedPods = 0
@@ -25,7 +25,7 @@ package struct NodeRecord: Sendable {
   private(set) var scoredCPU: Int64 = 0
   private(set) var scoredMemory: Int64 = 0
   private(set) var hostPorts: [HostPort] = []
-  /// How many of the pods have terms about other pods.
+  /// The number of pods with any pod affinity or anti-affinity terms.
   private(set) var podsWithAffinity = 0
   private(set) var podsWithRequiredAntiAffinity = 0
 
@@ -40,7 +40,7 @@ package struct NodeRecord: Sendable {
     allowedPods = Int(amounts["pods"]?.value ?? 0)
   }
 
-  /// Gives back the pod's place among those of the node.
+  /// Returns the pod's index in `pods`.
   @discardableResult
   mutating func add(_ placed: Placed) -> Int {
     pods.append(placed)
@@ -48,17 +48,17 @@ package struct NodeRecord: Sendable {
     return pods.count - 1
   }
 
-  /// Takes a pod out, whose place the last one takes (`removeFromSlice`).
-  mutating func removePod(at place: Int) -> Placed {
-    let placed = pods[place]
-    pods[place] = pods[pods.count - 1]
+  /// Removes a pod and moves the last pod to its index (`removeFromSlice`).
+  mutating func removePod(at index: Int) -> Placed {
+    let placed = pods[index]
+    pods[index] = pods[pods.count - 1]
     pods.removeLast()
     count(placed, sign: -1)
     return placed
   }
 
-  mutating func replacePod(at place: Int, with placed: Placed) {
-    let before = pods[place]
+  mutating func replacePod(at index: Int, with placed: Placed) {
+    let before = pods[index]
     if before.demand === placed.demand {
       tally(before, sign: -1)
       tally(placed, sign: 1)
@@ -66,14 +66,14 @@ package struct NodeRecord: Sendable {
       count(before, sign: -1)
       count(placed, sign: 1)
     }
-    pods[place] = placed
+    pods[index] = placed
   }
 
   private mutating func tally(_ placed: Placed, sign: Int64) {
     guard !placed.pod.isBeingDeleted else { return }
-    if let place = tallies.firstIndex(where: { $0.demand === placed.demand }) {
-      tallies[place].count += sign
-      if tallies[place].count == 0 { tallies.remove(at: place) }
+    if let index = tallies.firstIndex(where: { $0.demand === placed.demand }) {
+      tallies[index].count += sign
+      if tallies[index].count == 0 { tallies.remove(at: index) }
     } else {
       tallies.append(Tally(demand: placed.demand, count: sign))
     }
@@ -90,8 +90,8 @@ package struct NodeRecord: Sendable {
     for port in demand.hostPorts {
       if sign > 0 {
         hostPorts.append(port)
-      } else if let place = hostPorts.firstIndex(of: port) {
-        hostPorts.remove(at: place)
+      } else if let index = hostPorts.firstIndex(of: port) {
+        hostPorts.remove(at: index)
       }
     }
   }

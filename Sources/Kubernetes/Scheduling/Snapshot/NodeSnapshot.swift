@@ -3,47 +3,50 @@ import Simulation
 import Store
 import Tree
 
-/// The cluster as the scheduler sees it: nodes with the pods on them, and what plugins ask of other objects.
+/// The scheduler's cache of nodes, their pods, and the other objects that plugins read. It follows
+/// `cache.Cache` and `nodeTree` in pkg/scheduler/backend/cache.
 ///
-/// After `cache.Cache` and `nodeTree` of pkg/scheduler/backend/cache.
+/// A node is identified by its slot, an index that is fixed while the node exists and may be reused
+/// afterward. Changes to a node or its pods are logged in `changes`.
 package struct NodeSnapshot: Sendable {
-  /// By slot; nil where a node is gone.
+  /// The nodes by slot; nil for a free slot.
   private(set) var slots = PagedArray<NodeRecord?>()
-  private var places = PagedDictionary<TextKey, Int32>()
-  /// The nodes' names by slot; one that is gone leaves its own until another comes.
+  private var slotsByName = PagedDictionary<TextKey, Int32>()
+  /// The node names by slot. A removed node's name stays until its slot is reused.
   private(set) var names: [String] = []
   private var freeSlots: [Int32] = []
-  /// Slots in the order in which nodes are tried: zone by zone in turn.
+  /// The slots in search order, which alternates between zones.
   private(set) var order: [Int32] = []
-  private var placed = PagedDictionary<ObjectKey, Spot>()
-  /// Pods on nodes that the scheduler has not heard of yet.
-  private var strays: [String: [NodeRecord.Placed]] = [:]
+  private var podLocations = PagedDictionary<ObjectKey, PodLocation>()
+  /// Pods whose node is not in the cache, by node name.
+  private var podsOnUnknownNodes: [String: [NodeRecord.Placed]] = [:]
   private(set) var changes = ChangeLog()
   private(set) var podsWithAffinity = 0
   private(set) var podsWithRequiredAntiAffinity = 0
   private(set) var priorities = PriorityCounts()
   var images = ImageCounts()
-  // Behind a reference each: they have many parts, and the whole is passed on several times for each pod.
+  // Boxed, because each holds many references and the snapshot is copied several times for each
+  // pod.
   @Shared var companions = Companions()
   @Shared var storage = StorageView()
   private(set) var zones = ZoneList()
 
-  /// Where a counted pod is, and what a newer version of it is compared with: the plugins ask of nothing else, so most
-  /// versions are done with here.
-  private struct Spot: Sendable {
+  /// A pod's position, and the only fields of it whose changes matter to the plugins. Comparing
+  /// them dismisses most pod updates without touching the node.
+  private struct PodLocation: Sendable {
     let slot: Int32
-    /// Its place among the node's pods.
-    var place: Int32
+    /// The index in the node's `pods`.
+    var podIndex: Int32
     let demand: PodDemand
     let start: Time?
-    let isEnding: Bool
+    let isTerminating: Bool
 
-    init(_ placed: NodeRecord.Placed, slot: Int32, place: Int32) {
+    init(_ placed: NodeRecord.Placed, slot: Int32, podIndex: Int32) {
       self.slot = slot
-      self.place = place
+      self.podIndex = podIndex
       demand = placed.demand
       start = placed.pod.body.status.startTime
-      isEnding = placed.pod.isBeingDeleted
+      isTerminating = placed.pod.isBeingDeleted
     }
   }
 
@@ -53,9 +56,10 @@ package struct NodeSnapshot: Sendable {
   /// The nodes in the order in which they are tried.
   package var nodes: some Sequence<NodeRecord> { order.lazy.compactMap { slots[Int($0)] } }
 
-  func slot(of node: String) -> Int? { places[TextKey(node)].map { Int($0) } }
+  func slot(of node: String) -> Int? { slotsByName[TextKey(node)].map { Int($0) } }
 
-  /// The node at a slot that has one; in place, since a copy would retain all that is in it.
+  /// The node in an occupied slot, borrowed in place because a copy would retain all of its
+  /// references.
   subscript(slot: Int) -> NodeRecord {
     _read {
       // swift-format-ignore: NeverForceUnwrap
@@ -64,126 +68,130 @@ package struct NodeSnapshot: Sendable {
   }
 
   package func info(of node: String) -> NodeRecord? {
-    places[TextKey(node)].flatMap { slots[Int($0)] }
+    slotsByName[TextKey(node)].flatMap { slots[Int($0)] }
   }
 
   // MARK: Nodes
 
   mutating func set(_ node: Object<Node>) {
-    if let place = places[TextKey(node.name)] {
-      guard let known = slots[Int(place)]?.node else { return }
+    if let slot = slotsByName[TextKey(node.name)] {
+      guard let known = slots[Int(slot)]?.node else { return }
       images.count(known, sign: -1)
       images.count(node, sign: 1)
-      slots[Int(place)]?.node = node
-      if zones.set(place, zone: node.zone) { order = zones.interleaved() }
-      changes.note(place)
+      slots[Int(slot)]?.node = node
+      if zones.set(slot, zone: node.zone) { order = zones.interleaved() }
+      changes.note(slot)
       return
     }
-    let place = freeSlots.popLast() ?? Int32(slots.count)
-    if Int(place) == slots.count {
+    let slot = freeSlots.popLast() ?? Int32(slots.count)
+    if Int(slot) == slots.count {
       slots.append(nil)
       names.append(node.name)
     } else {
-      names[Int(place)] = node.name
+      names[Int(slot)] = node.name
     }
     var info = NodeRecord(node)
-    for stray in strays.removeValue(forKey: node.name) ?? [] {
-      placed[stray.pod.key] = Spot(stray, slot: place, place: Int32(info.pods.count))
+    for stray in podsOnUnknownNodes.removeValue(forKey: node.name) ?? [] {
+      podLocations[stray.pod.key] = PodLocation(stray, slot: slot, podIndex: Int32(info.pods.count))
       info.add(stray)
       count(stray.demand, sign: 1)
     }
-    slots[Int(place)] = info
-    places[TextKey(node.name)] = place
+    slots[Int(slot)] = info
+    slotsByName[TextKey(node.name)] = slot
     images.count(node, sign: 1)
-    if zones.add(place, zone: node.zone) {
-      order.append(place)
+    if zones.add(slot, zone: node.zone) {
+      order.append(slot)
     } else {
       order = zones.interleaved()
     }
-    changes.note(place)
+    changes.note(slot)
   }
 
   mutating func remove(_ node: Object<Node>) {
-    guard let place = places.removeValue(forKey: TextKey(node.name)), let info = slots[Int(place)]
+    guard let slot = slotsByName.removeValue(forKey: TextKey(node.name)),
+      let info = slots[Int(slot)]
     else {
       return
     }
     images.count(info.node, sign: -1)
     for stray in info.pods {
-      placed[stray.pod.key] = nil
+      podLocations[stray.pod.key] = nil
       count(stray.demand, sign: -1)
     }
-    if !info.pods.isEmpty { strays[node.name] = info.pods }
-    slots[Int(place)] = nil
-    freeSlots.append(place)
-    zones.remove(place)
+    if !info.pods.isEmpty { podsOnUnknownNodes[node.name] = info.pods }
+    slots[Int(slot)] = nil
+    freeSlots.append(slot)
+    zones.remove(slot)
     order = zones.interleaved()
-    changes.note(place)
+    changes.note(slot)
   }
 
   // MARK: Pods
 
-  /// Counts a pod on a node, or takes note of its newer version.
+  /// Adds a pod to a node, replacing any earlier version of it.
   mutating func add(_ pod: Object<Pod>, _ demand: PodDemand, to node: String) {
     let entry = NodeRecord.Placed(pod: pod, demand: demand)
-    guard let place = places[TextKey(node)] else {
-      strays[node, default: []].removeAll { $0.pod.key == pod.key }
-      strays[node, default: []].append(entry)
+    guard let slot = slotsByName[TextKey(node)] else {
+      podsOnUnknownNodes[node, default: []].removeAll { $0.pod.key == pod.key }
+      podsOnUnknownNodes[node, default: []].append(entry)
       return
     }
     let key = pod.key
     remove(key)
-    let index = slots[Int(place)]?.add(entry) ?? 0
-    placed[key] = Spot(entry, slot: place, place: Int32(index))
+    let index = slots[Int(slot)]?.add(entry) ?? 0
+    podLocations[key] = PodLocation(entry, slot: slot, podIndex: Int32(index))
     count(demand, sign: 1)
-    changes.note(place)
+    changes.note(slot)
   }
 
   /// The result of updating a pod in the snapshot.
   enum Update {
-    /// The pod is not counted, or elsewhere.
+    /// The pod is not in the snapshot, or is on a different node there.
     case unknown
     case unchanged
     case changed
   }
 
-  /// Takes note of a newer version of a pod that is counted on the node where it is said to be.
+  /// Applies a newer version of a pod that the snapshot already has on the same node.
   mutating func update(_ pod: Object<Pod>, _ demands: inout DemandCache) -> Update {
     let key = pod.key
-    guard let spot = placed[key], names[Int(spot.slot)] == pod.body.spec.nodeName else {
+    guard let location = podLocations[key], names[Int(location.slot)] == pod.body.spec.nodeName
+    else {
       return .unknown
     }
     let isResized =
       pod.mayBeResized
-      && Amounts(pod.countedSpec.requests(of: pod.metadata)) != spot.demand.content.requests
-    let hasNewDemand = isResized || spot.demand.content.labels != pod.metadata.labels
-    let isEnding = spot.isEnding != pod.isBeingDeleted
-    // The rest of a pod's status is nothing to the plugins, but for its start.
-    if !hasNewDemand, !isEnding, spot.start == pod.body.status.startTime { return .unchanged }
-    let demand = hasNewDemand ? demands.demand(of: pod) : spot.demand
+      && Amounts(pod.countedSpec.requests(of: pod.metadata)) != location.demand.content.requests
+    let hasNewDemand = isResized || location.demand.content.labels != pod.metadata.labels
+    let hasDeletionChanged = location.isTerminating != pod.isBeingDeleted
+    // The start time is the only other status field that plugins read.
+    if !hasNewDemand, !hasDeletionChanged, location.start == pod.body.status.startTime {
+      return .unchanged
+    }
+    let demand = hasNewDemand ? demands.demand(of: pod) : location.demand
     let newer = NodeRecord.Placed(pod: pod, demand: demand)
-    slots[Int(spot.slot)]?.replacePod(at: Int(spot.place), with: newer)
-    placed[key] = Spot(newer, slot: spot.slot, place: spot.place)
-    if demand !== spot.demand {
-      count(spot.demand, sign: -1)
+    slots[Int(location.slot)]?.replacePod(at: Int(location.podIndex), with: newer)
+    podLocations[key] = PodLocation(newer, slot: location.slot, podIndex: location.podIndex)
+    if demand !== location.demand {
+      count(location.demand, sign: -1)
       count(demand, sign: 1)
     }
-    guard hasNewDemand || isEnding else { return .unchanged }
-    changes.note(spot.slot)
+    guard hasNewDemand || hasDeletionChanged else { return .unchanged }
+    changes.note(location.slot)
     return .changed
   }
 
   /// Removes a pod; returns true when it was counted on a node.
   @discardableResult
   mutating func remove(_ key: ObjectKey) -> Bool {
-    guard let spot = placed.removeValue(forKey: key) else { return false }
-    _ = slots[Int(spot.slot)]?.removePod(at: Int(spot.place))
-    // The last one has taken its place.
-    if let moved = slots[Int(spot.slot)]?.pods, spot.place < moved.count {
-      placed[moved[Int(spot.place)].pod.key]?.place = spot.place
+    guard let location = podLocations.removeValue(forKey: key) else { return false }
+    _ = slots[Int(location.slot)]?.removePod(at: Int(location.podIndex))
+    // The node's last pod has moved to the freed index.
+    if let moved = slots[Int(location.slot)]?.pods, location.podIndex < moved.count {
+      podLocations[moved[Int(location.podIndex)].pod.key]?.podIndex = location.podIndex
     }
-    count(spot.demand, sign: -1)
-    changes.note(spot.slot)
+    count(location.demand, sign: -1)
+    changes.note(location.slot)
     return true
   }
 

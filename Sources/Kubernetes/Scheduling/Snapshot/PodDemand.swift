@@ -2,9 +2,10 @@ import ClusterAPI
 import Resources
 import Tree
 
-/// The scheduler's view of a pod, without its name: the same value for all pods of one template.
+/// Everything about a pod that affects its scheduling, without its name, so that pods from one
+/// template can share an instance. Caches compare demands by identity.
 ///
-/// After `framework.PodInfo` and `resource.PodRequests` of k8s.io/component-helpers.
+/// Follows `framework.PodInfo`, and `resource.PodRequests` in k8s.io/component-helpers.
 package final class PodDemand: Sendable {
   package let content: Content
 
@@ -14,17 +15,18 @@ package final class PodDemand: Sendable {
 }
 
 extension PodDemand {
-  /// The content by which two demands are told apart.
+  /// The demand's fields, which are compared by value.
   package struct Content: Hashable, Sendable {
     package let namespace: String
     let labels: StringMap
-    /// The workload that made the pod, by which it is spread when it says nothing itself.
+    /// The pod's controller, whose selector is used for default spreading.
     let ownerKind: String
     let ownerName: String
     package let priority: Int32
     let neverPreempts: Bool
     package let requests: Amounts
-    /// The requests used for scoring: at least 100m and 200 MiB for a container that asks for nothing.
+    /// The requests used for scoring, in which a container without requests counts as 100m and 200
+    /// MiB.
     let scoredCPU: Int64
     let scoredMemory: Int64
     let tolerations: [Toleration]
@@ -70,14 +72,14 @@ extension PodDemand.Content {
     hostPorts = HostPort.all(of: spec)
     images = (spec.initContainers + spec.containers).map { ImageLocality.normalized($0.image) }
     claims = VolumeBinding.claims(of: spec, pod: metadata.name)
-    let near = spec.affinity?.podAffinity
-    let away = spec.affinity?.podAntiAffinity
-    requiredAffinity = (near?.required ?? []).map { AffinityTerm($0, of: metadata) }
-    requiredAntiAffinity = (away?.required ?? []).map { AffinityTerm($0, of: metadata) }
-    preferredAffinity = (near?.preferred ?? []).map {
+    let affinity = spec.affinity?.podAffinity
+    let antiAffinity = spec.affinity?.podAntiAffinity
+    requiredAffinity = (affinity?.required ?? []).map { AffinityTerm($0, of: metadata) }
+    requiredAntiAffinity = (antiAffinity?.required ?? []).map { AffinityTerm($0, of: metadata) }
+    preferredAffinity = (affinity?.preferred ?? []).map {
       AffinityTerm($0.podAffinityTerm, weight: Int64($0.weight), of: metadata)
     }
-    preferredAntiAffinity = (away?.preferred ?? []).map {
+    preferredAntiAffinity = (antiAffinity?.preferred ?? []).map {
       AffinityTerm($0.podAffinityTerm, weight: Int64($0.weight), of: metadata)
     }
     let constraints = spec.topologySpreadConstraints

@@ -3,7 +3,7 @@ import Resources
 import Simulation
 import Tree
 
-/// Claims, volumes and storage classes as the scheduler needs them.
+/// The fields of claims, volumes and storage classes that the scheduler reads.
 struct StorageView: Sendable {
   struct Claim: Sendable {
     var key = ObjectKey("", "")
@@ -31,7 +31,7 @@ struct StorageView: Sendable {
     var labels = StringMap()
     var driver = ""
     var volumeMode: String = ""
-    /// The UID in its `claimRef`; empty if that names a claim only.
+    /// The UID in `claimRef`; empty if the reference has only a name.
     var claimUID: String = ""
 
     func isReachable(from node: Object<Node>) -> Bool {
@@ -70,11 +70,11 @@ struct StorageView: Sendable {
 
   mutating func setVolume(_ name: String, _ record: (any Record)?) {
     volumes[name] = record.map(Volume.init)
-    if let place = volumeNames.firstIndex(where: { !$0.precedes(name) }) {
-      if volumeNames[place] == name {
-        if record == nil { volumeNames.remove(at: place) }
+    if let index = volumeNames.firstIndex(where: { !$0.precedes(name) }) {
+      if volumeNames[index] == name {
+        if record == nil { volumeNames.remove(at: index) }
       } else if record != nil {
-        volumeNames.insert(name, at: place)
+        volumeNames.insert(name, at: index)
       }
     } else if record != nil {
       volumeNames.append(name)

@@ -1,4 +1,5 @@
-/// Nodes by zone, which are tried in turn so that pods come to all zones (`nodeTree` of pkg/scheduler/backend/cache).
+/// Groups nodes by zone, so that the search can alternate between zones (`nodeTree` in
+/// pkg/scheduler/backend/cache).
 struct ZoneList: Sendable {
   private var zones: [(name: String, slots: [Int32])] = []
   private var zoneOfSlot: [String?] = []
@@ -7,8 +8,8 @@ struct ZoneList: Sendable {
   mutating func add(_ slot: Int32, zone: String) -> Bool {
     while zoneOfSlot.count <= slot { zoneOfSlot.append(nil) }
     zoneOfSlot[Int(slot)] = zone
-    if let place = zones.firstIndex(where: { $0.name == zone }) {
-      zones[place].slots.append(slot)
+    if let index = zones.firstIndex(where: { $0.name == zone }) {
+      zones[index].slots.append(slot)
     } else {
       zones.append((zone, [slot]))
     }
@@ -25,11 +26,11 @@ struct ZoneList: Sendable {
 
   mutating func remove(_ slot: Int32) {
     guard let zone = zoneOfSlot[Int(slot)],
-      let place = zones.firstIndex(where: { $0.name == zone })
+      let index = zones.firstIndex(where: { $0.name == zone })
     else { return }
     zoneOfSlot[Int(slot)] = nil
-    zones[place].slots.removeAll { $0 == slot }
-    if zones[place].slots.isEmpty { zones.remove(at: place) }
+    zones[index].slots.removeAll { $0 == slot }
+    if zones[index].slots.isEmpty { zones.remove(at: index) }
   }
 
   /// The first node of each zone, then the second of each, and so on.

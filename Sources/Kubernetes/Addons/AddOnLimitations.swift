@@ -4,17 +4,19 @@ import Simulation
 import Store
 import Tree
 
-/// What a real cluster does when an add-on is down or half removed, where the model's add-on keeps working.
+/// Notes for cases in which a simulated add-on keeps working although a real one would fail, such
+/// as after its RBAC rules or CRDs are deleted.
 package enum AddOnLimitations {
   package static let tables: [LimitationTable] = [dependencies, webhook]
 
   /// An add-on, and the API access that it cannot work without.
   private struct AddOn {
     let name: String
-    /// The end of its image's repository.
+    /// A suffix of the image's repository name, which identifies the add-on.
     let image: String
+    /// The resources that it must be allowed to list and watch.
     let listed: [String]
-    /// The API group of the definitions that it needs.
+    /// The API group of the CRDs that it needs.
     var group: String?
   }
 
@@ -44,7 +46,9 @@ package enum AddOnLimitations {
 
   private static let webhook = LimitationTable("The ingress-nginx webhook", in: .ingress)
 
-  /// The note for a user's request that would meet ingress-nginx's webhook or its configuration.
+  /// The note for a request that would involve ingress-nginx's admission webhook, which is not
+  /// simulated: a read of its configuration, or a write to an Ingress while the controller is not
+  /// ready.
   package static func limitation(of request: Request, _ api: APIServer) -> Limitation? {
     let resource: Resource = api.types[request.kind].resource
     let writesIngress: Bool =
@@ -53,7 +57,8 @@ package enum AddOnLimitations {
     let readsWebhook: Bool =
       resource === ValidatingWebhookConfiguration.resource
       && (request.verb == .list || request.name == "ingress-nginx-admission")
-    // The ClusterRole is installed and left behind together with the real configuration.
+    // The ClusterRole indicates that the real webhook configuration would exist, because the two
+    // are installed together and both outlive the namespace.
     guard writesIngress || readsWebhook,
       api.store.get(ClusterRole.self, ObjectKey("", "ingress-nginx")) != nil
     else { return nil }
@@ -114,7 +119,8 @@ package enum AddOnLimitations {
     }
   }
 
-  /// The add-ons that a workload runs. None during an uninstall, which deletes the namespace or ServiceAccount first.
+  /// The add-ons that a workload runs, with their ServiceAccount users. Empty during an uninstall,
+  /// which deletes the namespace or ServiceAccount first.
   private static func addOns(in record: any Record, _ api: APIServer) -> [(
     addOn: AddOn, user: User
   )] {

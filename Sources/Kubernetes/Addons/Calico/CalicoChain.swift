@@ -1,14 +1,15 @@
-/// A chain as Felix hands it to iptables-restore: each rule carries a mark by which Felix knows it again.
+/// An iptables chain as Felix passes it to iptables-restore. Each rule has a `cali:HASH` comment by
+/// which Felix recognizes it later.
 struct CalicoChain: Sendable {
-  /// A rule in the words that Felix writes, since its marks are hashes of them.
+  /// One iptables rule. Its text must match Felix's exactly, because the comment is a hash of it.
   struct Line: Sendable {
     var comments: [String] = []
     var match = ""
     var action = ""
 
-    fileprivate func text(_ chain: String, _ mark: String) -> String {
-      let words = comments.map { "-m comment --comment \"\($0)\"" } + [match, action]
-      return (["-A \(chain) \(mark)"] + words.filter { !$0.isEmpty }).joined(separator: " ")
+    fileprivate func text(_ chain: String, _ hash: String) -> String {
+      let arguments = comments.map { "-m comment --comment \"\($0)\"" } + [match, action]
+      return (["-A \(chain) \(hash)"] + arguments.filter { !$0.isEmpty }).joined(separator: " ")
     }
   }
 
@@ -25,18 +26,19 @@ struct CalicoChain: Sendable {
   }
 
   var text: String {
-    let marks = CalicoName.marks(of: name, lines.map { $0.text(name, "HASH") })
-    return zip(lines, marks).map { line, mark in
-      line.text(name, "-m comment --comment \"cali:\(mark)\"") + "\n"
+    let hashes = CalicoName.marks(of: name, lines.map { $0.text(name, "HASH") })
+    return zip(lines, hashes).map { line, hash in
+      line.text(name, "-m comment --comment \"cali:\(hash)\"") + "\n"
     }.joined()
   }
 }
 
-/// The bits of a packet's mark by which chains tell each other what they found.
+/// The bits of the packet mark in which chains pass results to each other.
 enum CalicoMark {
   static let accept = "0x10000"
   static let pass = "0x20000"
-  /// Mark bits for a multi-line rule: `all` means all parts match so far; `both` adds the bit for the current part.
+  /// Scratch bits for a policy rule that needs several iptables rules. `all` is set while every
+  /// part has matched so far, and `both` is a mask of `all` and the bit for the current part.
   static let all = "0x80000"
   static let both = "0x180000"
 

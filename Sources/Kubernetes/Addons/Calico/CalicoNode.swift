@@ -3,12 +3,13 @@ import Resources
 import Simulation
 import Tree
 
-/// Calico's state on a node. It outlives the agent, as files and rules do.
+/// Calico's state on a node. It survives a restart of the agent, as files and iptables rules do.
 package struct CalicoNode: Sendable {
-  /// Pods that came before are on flannel's bridge, where Calico's rules do not see them.
+  /// When Calico was installed. Older pods stay on flannel's bridge, where Calico's rules do not
+  /// apply.
   package let since: Instant
   package var rules: PolicyRules?
-  /// The pods whose addresses the plugin has written down.
+  /// The UIDs of the pods that `announcements` has already handled.
   package var announced: [String] = []
 
   package init(since: Instant, rules: PolicyRules? = nil, announced: [String] = []) {
@@ -22,19 +23,20 @@ package struct CalicoNode: Sendable {
     since == .zero || pod.metadata.creationTimestamp.map { $0 >= Time(since) } ?? false
   }
 
-  /// The plugin writes a new pod's address into an annotation, from which the agents know it before the kubelet tells of it:
-  /// a program that sends at once would have no rules yet (cni-plugin/pkg/k8s).
+  /// Builds the patches with which the CNI plugin annotates each new pod with its IP address
+  /// (cni-plugin/pkg/k8s). Felix thus learns the address before the kubelet reports it. Otherwise,
+  /// a program that sends traffic at once would have no rules yet.
   ///
   /// - Returns: The new value of `announced` and the patches to send; nil if nothing has changed.
   package func announcements(for kubelet: Kubelet, on node: String) -> (
     pods: [String], patches: [Request]
   )? {
-    let wired = kubelet.workers.values.filter { worker in
+    let networked = kubelet.workers.values.filter { worker in
       worker.hasSandbox && !worker.address.isEmpty && !worker.pod.spec.hostNetwork
     }.sorted { $0.uid.precedes($1.uid) }
-    guard wired.map(\.uid) != announced else { return nil }
-    let added = wired.filter { !announced.contains($0.uid) && routes($0.pod) }
-    return (wired.map(\.uid), added.map { Self.patch($0.pod, address: $0.address, on: node) })
+    guard networked.map(\.uid) != announced else { return nil }
+    let added = networked.filter { !announced.contains($0.uid) && routes($0.pod) }
+    return (networked.map(\.uid), added.map { Self.patch($0.pod, address: $0.address, on: node) })
   }
 
   private static func patch(_ pod: Object<Pod>, address: String, on node: String) -> Request {
@@ -60,7 +62,8 @@ package struct CalicoNode: Sendable {
 }
 
 extension Object where K == Pod {
-  /// A pod's address as Calico knows it; empty where it has none, or that of its node.
+  /// The pod's IP address as Calico sees it; empty if the pod has none, has terminated or uses the
+  /// host network.
   var calicoAddress: String {
     if spec.hostNetwork || body.isTerminal { return "" }
     if !status.podIP.isEmpty { return status.podIP }

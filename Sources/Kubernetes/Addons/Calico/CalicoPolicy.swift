@@ -1,12 +1,13 @@
 import Resources
 import Store
 
-/// A NetworkPolicy as Felix has it, ready to be matched with pods.
+/// A NetworkPolicy converted to Calico's model.
 struct CalicoPolicy: Sendable {
   let namespace: String
-  /// `default/knp.default.NAME`.
+  /// Calico's name for the policy, `NAMESPACE/knp.default.NAME`.
   let name: String
   let selector: Selector
+  /// Nil if the policy does not apply to this direction. An empty list allows nothing.
   let ingress: [CalicoRule]?
   let egress: [CalicoRule]?
 
@@ -47,7 +48,8 @@ struct CalicoPolicy: Sendable {
 }
 
 extension CalicoChain {
-  /// A chain whose first rule says what it is; what returns at its end does so anyway.
+  /// A chain whose first rule has a descriptive comment. Trailing RETURN rules are dropped, because
+  /// a chain returns at its end anyway.
   static func named(_ name: String, _ comment: String, _ lines: [Line]) -> CalicoChain {
     var lines = lines
     while lines.last?.action == "--jump RETURN" { lines.removeLast() }

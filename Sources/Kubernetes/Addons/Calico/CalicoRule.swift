@@ -1,19 +1,22 @@
 import Resources
 import Wire
 
-/// One thing that a NetworkPolicy allows: Calico makes such a rule for each peer and protocol (`k8sRuleToCalico`).
+/// One allow rule. Calico converts a NetworkPolicy rule into one of these for each peer and
+/// protocol (`k8sRuleToCalico`).
 struct CalicoRule: Sendable {
   enum Direction: String, Sendable { case ingress, egress }
 
-  /// `tcp`, `udp` or `sctp`; nil for everything.
+  /// The protocol: `tcp`, `udp` or `sctp`, or nil for any.
   let kind: String?
   let direction: Direction
   var selector: CalicoSelector?
+  /// The CIDR of an `ipBlock` peer; empty for other peers.
   var network = ""
   var exceptions: [String] = []
   var ports: [ClosedRange<UInt16>] = []
   var namedPorts: [String] = []
 
+  /// The IP protocol number for a protocol name.
   static func number(of kind: String) -> UInt8 {
     switch kind {
     case "udp": IPv4.udp
@@ -32,7 +35,7 @@ struct CalicoRule: Sendable {
       ? [CalicoRule(kind: nil, direction: direction)]
       : kinds.map { kind in
         var rule = CalicoRule(kind: kind, direction: direction)
-        rule.take(ports.filter { $0.kind == kind })
+        rule.setPorts(ports.filter { $0.kind == kind })
         return rule
       }
     if peers.isEmpty { return all }
@@ -43,7 +46,7 @@ struct CalicoRule: Sendable {
           rule.selector = CalicoSelector(peer, in: namespace)
           return rule
         }
-        // These are rules for IPv4.
+        // Only IPv4 rules are generated.
         if block.cidr.contains(":") { return nil }
         rule.network = block.cidr
         rule.exceptions = block.except.filter { !$0.contains(":") }
@@ -52,8 +55,9 @@ struct CalicoRule: Sendable {
     }
   }
 
-  /// Ports that touch become one range (`SimplifyPorts`); one without a number stands for all.
-  private mutating func take(_ all: [NetworkPolicyPort]) {
+  /// Sets the rule's ports, merging adjacent and overlapping ranges (`SimplifyPorts`). An entry
+  /// without a port allows all ports.
+  private mutating func setPorts(_ all: [NetworkPolicyPort]) {
     if all.contains(where: { $0.port == nil }) { return }
     for port in all {
       switch port.port {
@@ -79,8 +83,8 @@ struct CalicoRule: Sendable {
     }
   }
 
-  /// The set of the pods that it is about; named ports of egress are looked up among these pods alone, so that they need
-  /// no set of their own (`ruleToParsedRule`).
+  /// The IP set of the peer pods. An egress rule with only named ports needs none, because its port
+  /// sets are already limited to those pods (`ruleToParsedRule`).
   var podSet: CalicoSet? {
     guard let selector, direction == .ingress || !ports.isEmpty || namedPorts.isEmpty else {
       return nil
@@ -88,6 +92,7 @@ struct CalicoRule: Sendable {
     return CalicoSet(selector: selector)
   }
 
+  /// An IP set of addresses and ports for each named port.
   var portSets: [CalicoSet] {
     namedPorts.map { name in
       CalicoSet(

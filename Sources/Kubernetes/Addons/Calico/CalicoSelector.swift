@@ -3,28 +3,30 @@ import Resources
 import Store
 import Wire
 
-/// The pods that a peer of a NetworkPolicy means, with the text that Calico names its set of addresses after.
+/// The pods that a NetworkPolicy peer selects.
 struct CalicoSelector: Sendable {
-  /// The policy's own namespace, where no others were chosen.
+  /// The policy's namespace if the peer has no `namespaceSelector`; otherwise nil.
   let namespace: String?
   let namespaces: Selector
   let pods: Selector
+  /// The selector in Calico's syntax, whose hash names the IP set.
   let text: String
 
   init(_ peer: NetworkPolicyPeer, in namespace: String) {
     self.namespace = peer.namespaceSelector == nil ? namespace : nil
     namespaces = peer.namespaceSelector.map { $0.requirements ?? .nothing } ?? .everything
     pods = peer.podSelector.map { $0.requirements ?? .nothing } ?? .everything
-    let place =
+    let namespaceTerm =
       peer.namespaceSelector.map { selector in
         selector.selectsEverything
           ? "has(projectcalico.org/namespace)" : Self.all(Self.terms(selector, "pcns."))
       } ?? "projectcalico.org/namespace == \"\(namespace)\""
-    let kind = "projectcalico.org/orchestrator == \"k8s\""
-    let own = peer.podSelector.map { Self.terms($0, "") } ?? []
-    text = Self.all([place, Self.all([kind] + own)])
+    let orchestratorTerm = "projectcalico.org/orchestrator == \"k8s\""
+    let podTerms = peer.podSelector.map { Self.terms($0, "") } ?? []
+    text = Self.all([namespaceTerm, Self.all([orchestratorTerm] + podTerms)])
   }
 
+  /// - Parameter labels: the labels of the pod's namespace.
   func selects(_ pod: Object<Pod>, _ labels: StringMap) -> Bool {
     (namespace == nil || namespace == pod.namespace) && namespaces.matches(labels)
       && pods.matches(pod.metadata.labels)
@@ -49,10 +51,11 @@ struct CalicoSelector: Sendable {
   }
 }
 
-/// A set of addresses that a rule needs: of selected pods, or of those whose containers name a port.
+/// An IP set that a rule needs: the addresses of the selected pods, or their addresses and port
+/// numbers for a named port.
 struct CalicoSet: Sendable {
   let selector: CalicoSelector?
-  /// The protocol's name and the port's; nil for addresses alone.
+  /// The protocol and name of a named port; nil for a set of addresses only.
   var port: (kind: String, name: String)?
 
   private var identifier: String {
@@ -62,6 +65,7 @@ struct CalicoSet: Sendable {
 
   var name: String { CalicoName.set(identifier) }
 
+  /// - Parameter labels: each namespace's labels, by name.
   func members(_ pods: [Object<Pod>], _ labels: [String: StringMap]) -> IPSet {
     var set = IPSet(name, port == nil ? .network : .addressAndPort)
     for pod in pods where selector?.selects(pod, labels[pod.namespace] ?? [:]) != false {
@@ -71,14 +75,15 @@ struct CalicoSet: Sendable {
         set.add(IPSet.Entry(network))
         continue
       }
-      for own in (pod.spec.containers + pod.spec.initContainers).flatMap(\.ports)
-      where own.name == port.name
-        && (own.protocol.isEmpty ? "tcp" : own.protocol.lowercased()) == port.kind
+      for containerPort in (pod.spec.containers + pod.spec.initContainers).flatMap(\.ports)
+      where containerPort.name == port.name
+        && (containerPort.protocol.isEmpty ? "tcp" : containerPort.protocol.lowercased())
+          == port.kind
       {
         set.add(
           IPSet.Entry(
             network, kind: CalicoRule.number(of: port.kind),
-            port: UInt16(clamping: own.containerPort)))
+            port: UInt16(clamping: containerPort.containerPort)))
       }
     }
     return set

@@ -2,8 +2,10 @@ import Machines
 import Resources
 import Store
 
-/// The rules of a node: Felix' part of the filter table (felix/rules). Its chains in the other tables are for hosts that
-/// are policed themselves, and for packets that Calico routes; beside flannel they change nothing and are left out.
+/// Builds Felix's chains in a node's filter table (felix/rules).
+///
+/// Its chains in other tables are omitted. They serve host endpoint policies and packets that
+/// Calico routes, so they have no effect when flannel does the routing.
 struct CalicoTable {
   private var chains: [CalicoChain] = []
 
@@ -21,10 +23,10 @@ struct CalicoTable {
     table.dispatch("cali-to-wl-dispatch", "--out-interface", "cali-tw-", devices)
     var active: [String: CalicoPolicy] = [:]
     for endpoint in endpoints {
-      let own = policies.filter { $0.selects(endpoint.pod) }
-      for policy in own { active[policy.name] = policy }
-      table.chains.append(endpointChain(endpoint.device, endpoint.pod, own, .ingress))
-      table.chains.append(endpointChain(endpoint.device, endpoint.pod, own, .egress))
+      let selecting = policies.filter { $0.selects(endpoint.pod) }
+      for policy in selecting { active[policy.name] = policy }
+      table.chains.append(endpointChain(endpoint.device, endpoint.pod, selecting, .ingress))
+      table.chains.append(endpointChain(endpoint.device, endpoint.pod, selecting, .egress))
     }
     let used = policies.filter { active[$0.name] != nil }
     for policy in used {
@@ -43,8 +45,8 @@ struct CalicoTable {
   }
 
   private var text: String {
-    let own = chains.filter { $0.name.hasPrefix("cali-") }
-    return "*filter\n" + own.map { ":\($0.name) - [0:0]\n" }.joined()
+    let calicoChains = chains.filter { $0.name.hasPrefix("cali-") }
+    return "*filter\n" + calicoChains.map { ":\($0.name) - [0:0]\n" }.joined()
       + chains.map(\.text).joined() + "COMMIT\n"
   }
 
@@ -85,11 +87,12 @@ struct CalicoTable {
     ].map { CalicoChain($0) }
   }
 
-  /// Leads each device's packets to its own chain; several whose names go on alike share a chain.
+  /// Adds a chain that sends each device's packets to that device's chain. Devices whose names
+  /// share the first character after the common prefix are grouped in a child chain.
   private mutating func dispatch(
     _ name: String, _ flag: String, _ prefix: String, _ devices: [String]
   ) {
-    let end = CalicoChain.Line(comments: ["Unknown interface"], action: "--jump DROP")
+    let dropUnknown = CalicoChain.Line(comments: ["Unknown interface"], action: "--jump DROP")
     func line(_ device: String) -> CalicoChain.Line {
       CalicoChain.Line(match: "\(flag) \(device)", action: "--goto \(prefix)\(device)")
     }
@@ -109,14 +112,14 @@ struct CalicoTable {
       }
       let child = "\(name)-\(head.dropFirst(common.count))"
       root.lines.append(CalicoChain.Line(match: "\(flag) \(head)+", action: "--goto \(child)"))
-      chains.append(CalicoChain(child, group.map(line) + [end]))
+      chains.append(CalicoChain(child, group.map(line) + [dropUnknown]))
     }
-    root.lines.append(end)
+    root.lines.append(dropUnknown)
     chains.append(root)
   }
 
-  /// The chain for a pod's ingress or egress: the policies that select the pod, in order. Without any, all traffic is
-  /// allowed.
+  /// The chain for a pod's ingress or egress: the policies that select the pod, in order. Without
+  /// any, all traffic is allowed.
   private static func endpointChain(
     _ device: String, _ pod: Object<Pod>, _ policies: [CalicoPolicy],
     _ direction: CalicoRule.Direction
@@ -133,10 +136,10 @@ struct CalicoTable {
       chain.add(
         "--jump DROP", when: "-p 4", "Drop IPinIP encapped packets originating in workloads")
     }
-    let own = policies.filter { $0.rules(direction) != nil }
-    if !own.isEmpty {
+    let applicable = policies.filter { $0.rules(direction) != nil }
+    if !applicable.isEmpty {
       chain.add(CalicoMark.clear(CalicoMark.pass), "Start of tier default")
-      for policy in own {
+      for policy in applicable {
         chain.add(
           "--jump \(policy.chainName(direction))", when: CalicoMark.isClear(CalicoMark.pass))
         chain.add(
@@ -155,7 +158,8 @@ struct CalicoTable {
     return chain
   }
 
-  /// Each namespace and each ServiceAccount is a profile; that of the namespace allows everything.
+  /// A pod's Calico profiles, one for its namespace and one for its ServiceAccount. The namespace's
+  /// profile allows all traffic.
   private static func profiles(of pod: Object<Pod>) -> [String] {
     let account = pod.spec.serviceAccountName
     return ["kns.\(pod.namespace)"] + (account.isEmpty ? [] : ["ksa.\(pod.namespace).\(account)"])
@@ -173,7 +177,8 @@ struct CalicoTable {
 }
 
 extension CalicoChain {
-  /// The end of a chain for packets of the host itself, which nobody polices here.
+  /// Appends the jump to a host endpoint chain. That chain is empty, because host endpoint policies
+  /// are not simulated.
   fileprivate mutating func addHost(_ match: String, _ chain: String) {
     add("--jump MARK --set-mark 0/0x1b0000")
     add("--jump \(chain)", when: match)

@@ -2,7 +2,8 @@ import Resources
 import Simulation
 import Store
 
-/// Calico's agent on a node: it watches NetworkPolicies, pods and namespaces, and writes the node's rules.
+/// Calico's agent on a node. It watches NetworkPolicies, pods and namespaces, and writes the node's
+/// iptables rules.
 package struct Felix: ControllerProgram {
   package static let watched = ["pods", "namespaces", "networkpolicies.networking.k8s.io"]
   package static let name = "calico-node"
@@ -13,15 +14,17 @@ package struct Felix: ControllerProgram {
 
   package func isConcerned(by record: any Record) -> Bool { true }
 
-  package mutating func reconcile(_ look: inout ReconcileContext) {
-    let pods = look.all(Pod.self).filter { !$0.calicoAddress.isEmpty }
-    let own = pods.filter { $0.spec.nodeName == node }.map { pod in
+  package mutating func reconcile(_ context: inout ReconcileContext) {
+    let pods = context.all(Pod.self).filter { !$0.calicoAddress.isEmpty }
+    let localEndpoints = pods.filter { $0.spec.nodeName == node }.map { pod in
       (pod: pod, device: CalicoName.device(of: pod.name, in: pod.namespace))
     }
-    let policies = look.all(NetworkPolicy.self).map(CalicoPolicy.init)
+    let policies = context.all(NetworkPolicy.self).map(CalicoPolicy.init)
       .sorted { $0.name.precedes($1.name) }
     var labels: [String: StringMap] = [:]
-    for namespace in look.all(Namespace.self) { labels[namespace.name] = namespace.metadata.labels }
-    look.enforce(CalicoTable.rules(for: own, policies, among: pods, labels))
+    for namespace in context.all(Namespace.self) {
+      labels[namespace.name] = namespace.metadata.labels
+    }
+    context.enforce(CalicoTable.rules(for: localEndpoints, policies, among: pods, labels))
   }
 }

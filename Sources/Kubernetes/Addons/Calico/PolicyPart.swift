@@ -1,39 +1,43 @@
 import Messages
 import Resources
 
-/// The part of a NetworkPolicy's rule that a packet fails, and how.
+/// The part of a NetworkPolicy rule that a packet fails to match, with the expected and actual
+/// values.
 typealias PolicyMiss = (part: PolicyPart, mismatch: Mismatch)
 
+/// A part of a NetworkPolicy rule that can reject a packet.
 enum PolicyPart {
   case port, ipBlock, namespaceSelector, podSelector
   /// The policy's own namespace, which a peer without a namespaceSelector implies.
   case namespace
 
-  func setting(_ side: CalicoRule.Direction) -> Setting {
+  func setting(_ direction: CalicoRule.Direction) -> Setting {
     self == .podSelector || self == .namespaceSelector
-      ? .selector("spec.\(side)") : .field("spec.\(side)")
+      ? .selector("spec.\(direction)") : .field("spec.\(direction)")
   }
 
-  /// Shows the policy's side of a mismatch.
-  func evidence(in policy: Object<NetworkPolicy>, _ side: CalicoRule.Direction, _ miss: Mismatch)
+  /// The command whose output shows the policy's value in a mismatch.
+  func evidence(
+    in policy: Object<NetworkPolicy>, _ direction: CalicoRule.Direction, _ miss: Mismatch
+  )
     -> Evidence
   {
     let rules: [[NetworkPolicyPeer]] =
-      side == .ingress ? policy.spec.ingress.map(\.from) : policy.spec.egress.map(\.to)
+      direction == .ingress ? policy.spec.ingress.map(\.from) : policy.spec.egress.map(\.to)
     if self == .namespace,
       let index = rules.firstIndex(where: {
         $0.contains { $0.podSelector != nil } && $0.allSatisfy { $0.namespaceSelector == nil }
       })
     {
       return Evidence.kubectl(
-        "get networkpolicy \(policy.name) -o jsonpath='{.spec.\(side)[\(index)]}'",
+        "get networkpolicy \(policy.name) -o jsonpath='{.spec.\(direction)[\(index)]}'",
         in: policy.namespace
       ).lacking("namespaceSelector")
     }
-    let isWhole: Bool =
+    let isEntireSelector: Bool =
       self == .namespaceSelector
       && rules.joined().contains { $0.namespaceSelector?.requirements?.text == miss.wanted }
-    return .describe(policy, shows: (isWhole ? "NamespaceSelector: " : "") + miss.wanted)
+    return .describe(policy, shows: (isEntireSelector ? "NamespaceSelector: " : "") + miss.wanted)
   }
 
   var fix: Text? {

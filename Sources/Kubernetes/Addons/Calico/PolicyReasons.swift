@@ -3,8 +3,9 @@ import Resources
 import Store
 import Wire
 
-// Compares NetworkPolicies, as Felix reads them, with packets and with the pods that exist.
+// Explains for `why` how NetworkPolicies drop a packet or fail to select any pod.
 extension Store {
+  /// The pods that policies can apply to, which are those with their own IP address.
   var policedPods: [Object<Pod>] {
     tables[Catalog.pods].records.compactMap { $0 as? Object<Pod> }.filter { $0.calicoAddress != "" }
   }
@@ -13,26 +14,33 @@ extension Store {
     policedPods.filter(CalicoPolicy(policy).selects)
   }
 
-  /// The policy that dropped a packet, and the part of the nearest rule that differs. The ends are those after DNAT.
-  package func policyDrop(from: String, to: String, _ port: UInt16, _ kind: String, isEgress: Bool)
+  /// Explains which policy dropped a packet, and how the packet differs from the closest rule. Nil
+  /// if no policy drops it.
+  ///
+  /// The addresses and port are those after DNAT, and `transport` is a protocol such as `TCP`.
+  package func policyDrop(
+    from: String, to: String, _ port: UInt16, _ transport: String, isEgress: Bool
+  )
     -> Reason?
   {
     let ends = [from, to].map { address in policedPods.first { $0.calicoAddress == address } }
     guard let pod = ends[isEgress ? 0 : 1] else { return nil }
-    let (peer, address): (Object<Pod>?, String) = isEgress ? (ends[1], to) : (ends[0], from)
-    let side: CalicoRule.Direction = isEgress ? .egress : .ingress
+    let peer: Object<Pod>? = ends[isEgress ? 1 : 0]
+    let address: String = isEgress ? to : from
+    let direction: CalicoRule.Direction = isEgress ? .egress : .ingress
     var best: (policy: Object<NetworkPolicy>, miss: PolicyMiss?, distance: Int)?
     let policies: [any Record] = tables[Catalog.index(of: NetworkPolicy.self)].sorted()
     for case let policy as Object<NetworkPolicy> in policies {
-      let own = CalicoPolicy(policy)
-      guard own.selects(pod), let rules = own.rules(side) else { continue }
+      let converted = CalicoPolicy(policy)
+      guard converted.selects(pod), let rules = converted.rules(direction) else { continue }
       best = best ?? (policy, nil, .max)
       for rule in rules {
-        let ports: PolicyMiss? = rule.miss(port, kind, to: ends[1], at: to).map { (.port, $0) }
+        let ports: PolicyMiss? = rule.miss(port, transport, to: ends[1], at: to).map { (.port, $0) }
         let peers: [PolicyMiss] = misses(of: rule, peer, at: address)
         guard let first = peers.first ?? ports else { return nil }
-        // A rule for DNS says nothing about other traffic, and the reverse.
+        // A DNS rule is never the closest rule for other traffic, and vice versa.
         if rule.ports.contains(53...53) != (port == 53) { continue }
+        // A near miss of a selector costs 2, a wrong port 3, and an unrelated peer 4.
         let distance: Int = peers.reduce(ports == nil ? 0 : 3) {
           $0 + ($1.mismatch.found == nil ? 4 : 2)
         }
@@ -41,15 +49,15 @@ extension Store {
     }
     guard let (policy, miss, _) = best else { return nil }
     let title: String = policy.title
-    let other: String = peer?.title ?? address
-    let traffic: String = port == 53 ? "DNS (53/\(kind))" : "\(port)/\(kind)"
+    let peerName: String = peer?.title ?? address
+    let traffic: String = port == 53 ? "DNS (53/\(transport))" : "\(port)/\(transport)"
     let isolation: Reason = Reason(
-      .init(policy), .denied(.port(Int(port)), by: .field("spec.\(side)")),
+      .init(policy), .denied(.port(Int(port)), by: .field("spec.\(direction)")),
       Text(
-        "\(title) isolates \(pod.title) for \(side), and no rule allows \(traffic) \(isEgress ? "to" : "from") \(other)",
-        "\(title) 对 \(pod.title) 实施 \(side) 隔离，且没有规则放行\(isEgress ? "发往" : "来自") \(other) 的 \(traffic)"
-      ), fix: Text("Add an \(side) rule for that traffic", "为该流量添加 \(side) 规则"),
-      evidence: [.describe(policy, shows: "Allowing \(side) traffic")])
+        "\(title) isolates \(pod.title) for \(direction), and no rule allows \(traffic) \(isEgress ? "to" : "from") \(peerName)",
+        "\(title) 对 \(pod.title) 实施 \(direction) 隔离，且没有规则放行\(isEgress ? "发往" : "来自") \(peerName) 的 \(traffic)"
+      ), fix: Text("Add an \(direction) rule for that traffic", "为该流量添加 \(direction) 规则"),
+      evidence: [.describe(policy, shows: "Allowing \(direction) traffic")])
     guard let (part, miss) = miss, !miss.wanted.isEmpty else { return isolation }
     var text: Text = miss.sentence(for: title)
     if part == .port, let found = miss.found {
@@ -59,18 +67,19 @@ extension Store {
       )
     } else if part == .namespace, let found = miss.found {
       text = Text(
-        "A podSelector alone in \(title) covers only namespace \(miss.wanted), but \(other) is in \(found)",
-        "\(title) 中单独的 podSelector 只涵盖命名空间 \(miss.wanted)，但 \(other) 位于 \(found)")
+        "A podSelector alone in \(title) covers only namespace \(miss.wanted), but \(peerName) is in \(found)",
+        "\(title) 中单独的 podSelector 只涵盖命名空间 \(miss.wanted)，但 \(peerName) 位于 \(found)")
     }
     return isolation.because(
       Reason(
-        .init(policy), .mismatch(part.setting(side), wanted: miss.wanted, found: miss.found), text,
+        .init(policy), .mismatch(part.setting(direction), wanted: miss.wanted, found: miss.found),
+        text,
         fix: part.fix,
-        evidence: [part.evidence(in: policy, side, miss)]
+        evidence: [part.evidence(in: policy, direction, miss)]
           + evidence(of: part, miss, part == .port ? ends[1] : peer, port)))
   }
 
-  /// Shows the packet's side of a mismatch.
+  /// The commands whose output shows the packet's value in a mismatch.
   private func evidence(of part: PolicyPart, _ miss: Mismatch, _ pod: Object<Pod>?, _ port: UInt16)
     -> [Evidence]
   {
@@ -101,21 +110,28 @@ extension Store {
     }
   }
 
+  /// The ways in which a peer fails to match a rule; empty if it matches. `pod` is nil if the
+  /// address belongs to no pod.
   func misses(of rule: CalicoRule, _ pod: Object<Pod>?, at address: String) -> [PolicyMiss] {
     guard let peer = rule.selector, let pod else {
-      let has = { CIDR(parsing: $0)?.contains(IPv4Address(parsing: address) ?? .loopback) == true }
-      let wanted: String = rule.exceptions.first(where: has) ?? rule.network
-      if rule.selector == nil, wanted == rule.network, wanted == "" || has(wanted) { return [] }
-      let field: String = has(wanted) ? "ipBlock except" : "ipBlock"
+      let containsAddress = {
+        CIDR(parsing: $0)?.contains(IPv4Address(parsing: address) ?? .loopback) == true
+      }
+      let wanted: String = rule.exceptions.first(where: containsAddress) ?? rule.network
+      if rule.selector == nil, wanted == rule.network, wanted == "" || containsAddress(wanted) {
+        return []
+      }
+      let field: String = containsAddress(wanted) ? "ipBlock except" : "ipBlock"
       return [
         (.ipBlock, Mismatch(field, wanted: wanted, nearest: pod?.title ?? "peer", found: address))
       ]
     }
-    let own: String = peer.namespace ?? pod.namespace
-    let scope = Mismatch("namespace", wanted: own, nearest: pod.title, found: pod.namespace)
-    let home: [any Record] = tables[Catalog.namespaces].sorted { $0.name == pod.namespace }
-    var found: [PolicyMiss] = own == pod.namespace ? [] : [(.namespace, scope)]
-    if let near = Mismatch.labels(peer.namespaces, among: home) {
+    let requiredNamespace: String = peer.namespace ?? pod.namespace
+    let scope = Mismatch(
+      "namespace", wanted: requiredNamespace, nearest: pod.title, found: pod.namespace)
+    let peerNamespace: [any Record] = tables[Catalog.namespaces].sorted { $0.name == pod.namespace }
+    var found: [PolicyMiss] = requiredNamespace == pod.namespace ? [] : [(.namespace, scope)]
+    if let near = Mismatch.labels(peer.namespaces, among: peerNamespace) {
       found.append((.namespaceSelector, near.mismatch))
     }
     if let near = Mismatch.labels(peer.pods, among: [pod]) {
@@ -124,13 +140,16 @@ extension Store {
     return found
   }
 
-  /// A policy's selectors that match nothing. One is a fault only if a label looks like the one that was meant.
+  /// Reports a policy's selectors that match nothing. Each is a fault only if an existing label
+  /// looks like the intended one, and otherwise a remark.
   package func emptySelectors(of policy: Object<NetworkPolicy>) -> [Reason] {
-    let own = CalicoPolicy(policy)
+    let converted = CalicoPolicy(policy)
     let pods: [Object<Pod>] = policedPods
     let local: [any Record] = pods.filter { $0.namespace == policy.namespace }
-    var checks: [(String, Selector, [any Record])] = [("spec.podSelector", own.selector, local)]
-    for peer in ((own.ingress ?? []) + (own.egress ?? [])).compactMap(\.selector) {
+    var checks: [(String, Selector, [any Record])] = [
+      ("spec.podSelector", converted.selector, local)
+    ]
+    for peer in ((converted.ingress ?? []) + (converted.egress ?? [])).compactMap(\.selector) {
       checks.append(("namespaceSelector", peer.namespaces, tables[Catalog.namespaces].sorted()))
       checks.append(("podSelector", peer.pods, peer.namespace == nil ? pods : local))
     }
@@ -155,17 +174,18 @@ extension Store {
 }
 
 extension CalicoRule {
-  func miss(_ port: UInt16, _ own: String, to pod: Object<Pod>?, at address: String)
+  /// How a packet's port or protocol fails to match the rule; nil if both match.
+  func miss(_ port: UInt16, _ transport: String, to pod: Object<Pod>?, at address: String)
     -> Mismatch?
   {
     let named = pod?.spec.containers.flatMap(\.ports).filter { namedPorts.contains($0.name) } ?? []
     let names = ports.map { "\($0.lowerBound)" + ($0.count > 1 ? "-\($0.upperBound)" : "") }
     let isListed = ports.contains { $0 ~= port } || named.contains { $0.containerPort == port }
     let first = (names + namedPorts).first
-    let kind = kind?.uppercased() ?? own
-    if kind == own, first == nil || isListed { return nil }
+    let kind = kind?.uppercased() ?? transport
+    if kind == transport, first == nil || isListed { return nil }
     let wanted: String = "\(first ?? "")/\(kind)"
-    let found: String = "\(port)/\(own)"
+    let found: String = "\(port)/\(transport)"
     return Mismatch("port", wanted: wanted, nearest: pod?.title ?? address, found: found)
   }
 }

@@ -1,9 +1,10 @@
 import Resources
 import Tree
 
-/// The conditions that NGINX Gateway Fabric sets on objects, in its own words (`internal/controller/state/conditions`).
+/// The status conditions that NGINX Gateway Fabric sets, with its exact messages
+/// (`internal/controller/state/conditions`).
 ///
-/// Of two conditions of one type the later counts.
+/// Adding a condition replaces any earlier one of the same type.
 struct GatewayConditions: Hashable, Sendable {
   private(set) var all: [StandardCondition] = []
 
@@ -16,7 +17,7 @@ struct GatewayConditions: Hashable, Sendable {
     }
   }
 
-  /// As a status holds them, all observed at one time.
+  /// The conditions as a status field, all with the same transition time and observed generation.
   func tree(_ time: Time, _ generation: Int64) -> Value {
     .array(
       all.map {
@@ -41,11 +42,11 @@ struct GatewayConditions: Hashable, Sendable {
     yes("Accepted", "Accepted", "GatewayClass is accepted"),
     yes("SupportedVersion", "SupportedVersion", "Gateway API CRD versions are supported"),
   ]
-  static func otherVersion(than wanted: String) -> [StandardCondition] {
+  static func otherVersion(than recommended: String) -> [StandardCondition] {
     [
       no(
         "SupportedVersion", "UnsupportedVersion",
-        "Gateway API CRD versions are not recommended. Recommended version is \(wanted)")
+        "Gateway API CRD versions are not recommended. Recommended version is \(recommended)")
     ]
   }
   static let parametersResolved = [

@@ -2,19 +2,21 @@ import Resources
 import Simulation
 import Tree
 
-/// The files that NGINX Gateway Fabric gives to the nginx of a Gateway (`internal/controller/nginx/config`).
+/// The configuration files that NGINX Gateway Fabric generates for a Gateway's nginx
+/// (`internal/controller/nginx/config`).
 struct GatewayConfiguration: Sendable {
   static let folder = "/etc/nginx/conf.d/"
-  /// The upstream of backends that cannot be used: it answers 500.
+  /// The upstream for invalid backends, which responds with 500.
   private static let invalid = "invalid-backend-ref"
-  /// The address of a server that answers everything with one status: 503 stands in for a backend without a ready pod.
+  /// The socket of a server that always responds with `status`. The 503 server replaces a backend
+  /// that has no ready pods.
   private static func socket(_ status: Int) -> String {
     "unix:/var/run/nginx/nginx-\(status)-server.sock"
   }
 
   private let hosts: [GatewayHost]
   private let listeners: [GatewayListener]
-  /// The addresses behind a backend; none where no pod is ready.
+  /// Returns the addresses of a backend's ready pods.
   private let addresses: @Sendable (GatewayRoute.Backend) -> [String]
 
   init(
@@ -26,7 +28,7 @@ struct GatewayConfiguration: Sendable {
     self.addresses = addresses
   }
 
-  /// The Secrets whose certificates it names.
+  /// The TLS Secrets that the configuration refers to.
   var certificates: [ObjectKey] {
     listeners.compactMap(\.certificate).reduce(into: []) { all, key in
       if !all.contains(key) { all.append(key) }
@@ -62,7 +64,7 @@ struct GatewayConfiguration: Sendable {
     }
     writeMaps(&text)
     text.line("js_preload_object matches from \(Self.folder)matches.json;")
-    for (number, host) in hosts.enumerated() { write(host, number, &text) }
+    for (hostIndex, host) in hosts.enumerated() { write(host, hostIndex, &text) }
     writeDefaults(&text)
     for status in [503, 500] {
       text.block("server") {
@@ -75,7 +77,8 @@ struct GatewayConfiguration: Sendable {
     return text.text
   }
 
-  /// Header values of the client's, to which those of a filter are added.
+  /// Defines a variable with the client's value and a comma for each header that a filter appends
+  /// to.
   private func writeMaps(_ text: inout NginxText) {
     var names: [String] = []
     for choice in choices {
@@ -92,7 +95,7 @@ struct GatewayConfiguration: Sendable {
     }
   }
 
-  /// A default server for each port: it answers requests for unknown hosts.
+  /// Writes a default server for each port, which handles requests for unknown hosts.
   private func writeDefaults(_ text: inout NginxText) {
     var ports: [Int64] = []
     for listener in listeners where !ports.contains(listener.port) {
@@ -129,15 +132,17 @@ struct GatewayConfiguration: Sendable {
     }
   }
 
-  /// The shares in hundredths of a percent, rounded down; the last one has what is left.
+  /// Writes each backend's percentage for `split_clients`, rounded down to two decimals. The last
+  /// backend gets the remainder.
   private static func writeShares(of backends: [GatewayRoute.Backend], _ text: inout NginxText) {
     let total: Int64 = backends.reduce(0) { $0 +| $1.weight }
     guard total > 0 else { return text.line("100% \(invalid);") }
-    var left: Int64 = 10_000
-    for (place, backend) in backends.enumerated() {
+    var remaining: Int64 = 10_000
+    for (index, backend) in backends.enumerated() {
       let share =
-        place == backends.count - 1 ? left : backend.weight.multiplied(by: 10_000, dividedBy: total)
-      left -= share
+        index == backends.count - 1
+        ? remaining : backend.weight.multiplied(by: 10_000, dividedBy: total)
+      remaining -= share
       let fraction = String(share % 100 + 100).dropFirst()
       let line = "\(share / 100).\(fraction)% \(backend.isValid ? backend.name : invalid);"
       text.line(share == 0 ? "# " + line : line)
@@ -148,7 +153,7 @@ struct GatewayConfiguration: Sendable {
 
   // MARK: Locations
 
-  private func write(_ host: GatewayHost, _ number: Int, _ text: inout NginxText) {
+  private func write(_ host: GatewayHost, _ hostIndex: Int, _ text: inout NginxText) {
     text.block("server") { text in
       if let certificate = host.certificate {
         let path = Self.path(ofCertificate: certificate)
@@ -160,19 +165,21 @@ struct GatewayConfiguration: Sendable {
         text.line("listen \(host.port);")
       }
       text.line("server_name \(host.name);")
+      // A path with conditions is handled by the `httpmatches` script, which redirects to an
+      // internal location for the matching rule.
       for (index, path) in host.paths.enumerated() {
-        for place in Self.places(of: path, host) {
-          text.block("location " + place) { text in
+        for pattern in Self.locationPatterns(of: path, host) {
+          text.block("location " + pattern) { text in
             if path.isPlain {
               write(path.choices[0], path, host.port, isInternal: false, &text)
             } else {
-              text.line("set $match_key \(number)_\(index);")
+              text.line("set $match_key \(hostIndex)_\(index);")
               text.line("js_content httpmatches.redirect;")
             }
           }
         }
-        for (place, choice) in path.choices.enumerated() where !path.isPlain {
-          text.block("location \(Self.inner(index, place))") { text in
+        for (choiceIndex, choice) in path.choices.enumerated() where !path.isPlain {
+          text.block("location \(Self.internalLocation(index, choiceIndex))") { text in
             text.line("internal;")
             write(choice, path, host.port, isInternal: true, &text)
           }
@@ -184,12 +191,13 @@ struct GatewayConfiguration: Sendable {
     }
   }
 
-  private static func inner(_ path: Int, _ choice: Int) -> String {
+  private static func internalLocation(_ path: Int, _ choice: Int) -> String {
     "/_ngf-internal-rule\(path)-route\(choice)"
   }
 
-  /// A beginning that does not end in a slash covers itself and what is below, and not `/coffeehouse`.
-  private static func places(of path: GatewayHost.Path, _ host: GatewayHost) -> [String] {
+  /// The `location` patterns for a path. The prefix `/coffee` needs two, so that it matches
+  /// `/coffee` and `/coffee/x` but not `/coffeehouse`.
+  private static func locationPatterns(of path: GatewayHost.Path, _ host: GatewayHost) -> [String] {
     switch path.type {
     case "Exact": return ["= " + path.path]
     case "RegularExpression": return ["~ " + path.path]
@@ -219,27 +227,31 @@ struct GatewayConfiguration: Sendable {
       text.line("proxy_set_header \(header.name) \"\(header.value)\";")
     }
     let backends = choice.rule.backends
-    let target =
-      backends.count > 1
-      ? "$" + Self.variable(choice.group)
-      : backends.first.flatMap { $0.isValid && $0.weight > 0 ? $0.name : nil } ?? Self.invalid
+    let target: String =
+      if backends.count > 1 {
+        "$" + Self.variable(choice.group)
+      } else if let backend = backends.first, backend.isValid, backend.weight > 0 {
+        backend.name
+      } else { Self.invalid }
+    let uri: String = rewrite == nil ? "$request_uri" : ""
     text.line(
       choice.rule.isGRPC
         ? "grpc_pass grpc://\(target);"
-        : "proxy_pass http://\(target)\(rewrite == nil ? "$request_uri" : "");")
+        : "proxy_pass http://\(target)\(uri);")
     for line in filters.responseLines { text.line(line) }
   }
 
   // MARK: matches.json
 
-  /// `/etc/nginx/conf.d/matches.json`: what the script `httpmatches` compares requests with.
+  /// `/etc/nginx/conf.d/matches.json`, the conditions against which the `httpmatches` script tests
+  /// requests.
   var matches: String {
     var lists = Fields()
-    for (number, host) in hosts.enumerated() {
+    for (hostIndex, host) in hosts.enumerated() {
       for (index, path) in host.paths.enumerated() where !path.isPlain {
-        lists["\(number)_\(index)"] = .array(
-          path.choices.enumerated().map { place, choice in
-            Self.tree(of: choice.match, to: Self.inner(index, place))
+        lists["\(hostIndex)_\(index)"] = .array(
+          path.choices.enumerated().map { choiceIndex, choice in
+            Self.tree(of: choice.match, to: Self.internalLocation(index, choiceIndex))
           })
       }
     }
@@ -248,11 +260,11 @@ struct GatewayConfiguration: Sendable {
 
   private static func tree(of match: GatewayRoute.Match, to path: String) -> Value {
     if match.isPathOnly { return ["redirectPath": .string(path), "any": true] }
-    func texts(_ items: [Value], _ mark: String) -> Value {
+    func texts(_ items: [Value], _ separator: String) -> Value {
       .array(
         items.map { item in
-          let words = ["name", "type", "value"].map { item[$0]?.string ?? "" }
-          return .string(words.joined(separator: mark))
+          let parts = ["name", "type", "value"].map { item[$0]?.string ?? "" }
+          return .string(parts.joined(separator: separator))
         })
     }
     var tree: Value = .emptyObject

@@ -3,12 +3,12 @@ import Resources
 import Simulation
 import Tree
 
-/// The control plane of NGINX Gateway Fabric 2: for each Gateway of its class it has an nginx run, and gives it the
-/// configuration that follows from the routes. No request passes through it.
+/// The control plane of NGINX Gateway Fabric 2. For each Gateway of its class, it deploys an nginx
+/// and configures it from the attached routes. No traffic passes through the controller.
 struct GatewayController: ControllerProgram {
   private static let group = GatewayGraph.group
   private static let proxies = "nginxproxies.gateway.nginx.org"
-  /// The version of the Gateway API that a version of the controller was made for.
+  /// The Gateway API version that each minor version of the controller supports.
   private static let supported = [
     "2.0": "v1.3.0", "2.1": "v1.3.0", "2.2": "v1.3.0", "2.3": "v1.4.1", "2.4": "v1.4.1",
   ]
@@ -36,136 +36,141 @@ struct GatewayController: ControllerProgram {
     version = String(parts.last ?? "")
   }
 
-  /// Of all pods, only those of its Gateways and of the controller itself matter.
+  /// Ignores pods other than the controller's own and its Gateways' nginx pods.
   func isConcerned(by record: any Record) -> Bool {
     !(record is Object<Pod>)
       || record.metadata.labels["app.kubernetes.io/instance"] == instance
   }
 
-  mutating func reconcile(_ look: inout ReconcileContext) {
-    let classes = look.all("gatewayclasses." + Self.group).filter {
+  mutating func reconcile(_ context: inout ReconcileContext) {
+    let classes = context.all("gatewayclasses." + Self.group).filter {
       $0.content[path: ["spec", "controllerName"]]?.string == controller
     }
-    let own = classes.first { $0.name == className }
-    let proxy = own.flatMap { parameters(of: $0, look) }
-    let graph = GatewayGraph(look, className: className, hasClass: own != nil)
-    let isLeading = look.isLeading
-    if isLeading { report(classes, hasProxy: proxy != nil, &look) }
+    let gatewayClass = classes.first { $0.name == className }
+    let proxy = gatewayClass.flatMap { parameters(of: $0, context) }
+    let graph = GatewayGraph(context, className: className, hasClass: gatewayClass != nil)
+    let isLeading = context.isLeading
+    if isLeading { report(classes, hasProxy: proxy != nil, &context) }
     for gateway in graph.gateways {
       let objects = GatewayObjects(
         gateway: gateway.object, instance: instance,
         settings: proxy?.content[path: ["spec", "kubernetes"]] ?? .emptyObject, version: version)
       if isLeading {
-        if gateway.isValid { provide(objects, &look) }
-        report(gateway, objects, &look)
+        if gateway.isValid { provision(objects, &context) }
+        report(gateway, objects, &context)
       }
-      configure(gateway, graph.routes, objects, &look)
+      configure(gateway, graph.routes, objects, &context)
     }
     guard isLeading else { return }
-    let time = Time(look.now)
+    let time = Time(context.now)
     for route in graph.routes {
-      look.setStatus(
+      context.setStatus(
         route.object, to: route.status(time, controller: controller),
-        look.kinds[route.object.resource.groupResource] ?? 0)
+        context.kinds[route.object.resource.groupResource] ?? 0)
     }
   }
 
-  /// The NginxProxy that a class names.
-  private func parameters(of own: CustomObject, _ look: ReconcileContext) -> CustomObject? {
-    guard let reference = own.content[path: ["spec", "parametersRef"]] else { return nil }
+  /// The NginxProxy in a GatewayClass's `parametersRef`.
+  private func parameters(of gatewayClass: CustomObject, _ context: ReconcileContext)
+    -> CustomObject?
+  {
+    guard let reference = gatewayClass.content[path: ["spec", "parametersRef"]] else { return nil }
     let key = ObjectKey(
       reference["namespace"]?.string ?? "", reference["name"]?.string ?? "")
-    return look.all(Self.proxies).first { $0.key == key }
+    return context.all(Self.proxies).first { $0.key == key }
   }
 
   // MARK: Status
 
-  private func report(_ classes: [CustomObject], hasProxy: Bool, _ look: inout ReconcileContext) {
-    let kind = look.kinds["gatewayclasses." + Self.group] ?? 0
-    for one in classes {
+  private func report(_ classes: [CustomObject], hasProxy: Bool, _ context: inout ReconcileContext)
+  {
+    let kind = context.kinds["gatewayclasses." + Self.group] ?? 0
+    for gatewayClass in classes {
       var conditions = GatewayConditions(GatewayConditions.classAccepted)
-      if one.name != className {
+      if gatewayClass.name != className {
         conditions = GatewayConditions(GatewayConditions.classIgnored)
       } else {
-        let wanted = Self.supported[Self.series(version)]
-        if let wanted, let installed = installedVersion(look),
-          Self.series(installed) != Self.series(wanted)
+        let recommended = Self.supported[Self.minorVersion(version)]
+        if let recommended, let installed = installedVersion(context),
+          Self.minorVersion(installed) != Self.minorVersion(recommended)
         {
-          conditions.add(GatewayConditions.otherVersion(than: wanted))
+          conditions.add(GatewayConditions.otherVersion(than: recommended))
         }
-        if let name = one.content[path: ["spec", "parametersRef", "name"]]?.string {
+        if let name = gatewayClass.content[path: ["spec", "parametersRef", "name"]]?.string {
           conditions.add(
             hasProxy
               ? GatewayConditions.parametersResolved : GatewayConditions.parametersMissing(name))
         }
       }
-      look.setStatus(
-        one, to: ["conditions": conditions.tree(Time(look.now), one.metadata.generation)], kind)
+      context.setStatus(
+        gatewayClass,
+        to: ["conditions": conditions.tree(Time(context.now), gatewayClass.metadata.generation)],
+        kind)
     }
   }
 
-  private static func series(_ version: String) -> String {
+  private static func minorVersion(_ version: String) -> String {
     version.split(separator: ".").prefix(2).joined(separator: ".")
   }
 
-  /// The version of the Gateway API's definitions, as these have it in an annotation.
-  private func installedVersion(_ look: ReconcileContext) -> String? {
-    look.cache.get(CustomResourceDefinition.self, ObjectKey("", "gateways." + Self.group))?
+  /// The installed Gateway API version, from the CRD's `bundle-version` annotation.
+  private func installedVersion(_ context: ReconcileContext) -> String? {
+    context.cache.get(CustomResourceDefinition.self, ObjectKey("", "gateways." + Self.group))?
       .metadata.annotations[Self.group + "/bundle-version"]
   }
 
   private func report(
-    _ gateway: GatewayGraph.Gateway, _ objects: GatewayObjects, _ look: inout ReconcileContext
+    _ gateway: GatewayGraph.Gateway, _ objects: GatewayObjects, _ context: inout ReconcileContext
   ) {
-    let service = look.cache.get(Service.self, objects.key)
-    // Its Service comes first: the status has its address.
+    let service = context.cache.get(Service.self, objects.key)
+    // Wait for the Service, because the status includes its address.
     if gateway.isValid, service == nil { return }
     var addresses: [String] = []
     if let service, service.spec.type == "LoadBalancer" {
-      let given = service.status.loadBalancer["ingress"]?.array ?? []
-      addresses = given.compactMap { $0["ip"]?.string ?? $0["hostname"]?.string }
+      let ingressPoints = service.status.loadBalancer["ingress"]?.array ?? []
+      addresses = ingressPoints.compactMap { $0["ip"]?.string ?? $0["hostname"]?.string }
     } else if let service {
       addresses = [service.spec.clusterIP]
     }
-    look.setStatus(
-      gateway.object, to: gateway.status(Time(look.now), addresses: addresses),
-      look.kinds["gateways." + Self.group] ?? 0)
+    context.setStatus(
+      gateway.object, to: gateway.status(Time(context.now), addresses: addresses),
+      context.kinds["gateways." + Self.group] ?? 0)
   }
 
   // MARK: nginx
 
-  /// Makes what a Gateway needs and has not; a Service follows its listeners' ports.
-  private func provide(_ objects: GatewayObjects, _ look: inout ReconcileContext) {
-    if look.cache.get(ServiceAccount.self, objects.key) == nil {
-      look.create(objects.account, Catalog.serviceAccounts)
+  /// Creates a Gateway's missing objects, and keeps its Service's ports in line with the listeners.
+  private func provision(_ objects: GatewayObjects, _ context: inout ReconcileContext) {
+    if context.cache.get(ServiceAccount.self, objects.key) == nil {
+      context.create(objects.account, Catalog.serviceAccounts)
     }
-    if let service = look.cache.get(Service.self, objects.key) {
-      follow(service, objects.service, &look)
+    if let service = context.cache.get(Service.self, objects.key) {
+      syncPorts(service, objects.service, &context)
     } else {
-      look.create(objects.service, Catalog.services)
+      context.create(objects.service, Catalog.services)
     }
-    if look.cache.get(Deployment.self, objects.key) == nil {
-      look.create(objects.deployment, Catalog.deployments)
+    if context.cache.get(Deployment.self, objects.key) == nil {
+      context.create(objects.deployment, Catalog.deployments)
     }
   }
 
-  private func follow(
-    _ service: Object<Service>, _ wanted: Value, _ look: inout ReconcileContext
+  private func syncPorts(
+    _ service: Object<Service>, _ desired: Value, _ context: inout ReconcileContext
   ) {
-    let ports = wanted[path: ["spec", "ports"]]?.array ?? []
-    let known = service.spec.ports.map { Int64($0.port) }.sorted()
-    guard ports.compactMap({ $0["port"]?.int }) != known else { return }
+    let ports = desired[path: ["spec", "ports"]]?.array ?? []
+    let currentPorts = service.spec.ports.map { Int64($0.port) }.sorted()
+    guard ports.compactMap({ $0["port"]?.int }) != currentPorts else { return }
     var tree = service.tree
     tree.set("spec", "ports", to: .array(ports))
-    look.update(service, to: tree, Catalog.services)
+    context.update(service, to: tree, Catalog.services)
   }
 
-  /// Gives every running nginx of a Gateway the files that follow from its routes.
+  /// Generates a Gateway's configuration and sends it to each of its nginx pods.
   private func configure(
     _ gateway: GatewayGraph.Gateway, _ routes: [GatewayRoute], _ objects: GatewayObjects,
-    _ look: inout ReconcileContext
+    _ context: inout ReconcileContext
   ) {
-    let cache = look.cache
+    let cache = context.cache
     let configuration = GatewayConfiguration(gateway, routes) { backend in
       guard let service = cache.get(Service.self, backend.service),
         let port = service.spec.ports.first(where: { Int64($0.port) == backend.port })
@@ -184,12 +189,12 @@ struct GatewayController: ControllerProgram {
         ContainerConfiguration.File(
           path: GatewayConfiguration.path(ofCertificate: key), text: secret.keyPairText))
     }
-    for pod in look.all(Pod.self, in: objects.key.namespace)
+    for pod in context.all(Pod.self, in: objects.key.namespace)
     where !pod.metadata.isBeingDeleted
       && pod.metadata.labels["app.kubernetes.io/name"] == objects.key.name
       && pod.metadata.labels["app.kubernetes.io/instance"] == instance
     {
-      look.configure(
+      context.configure(
         ContainerConfiguration(
           place: .container(node: pod.spec.nodeName, pod: pod.uid, name: "nginx"), files: files))
     }

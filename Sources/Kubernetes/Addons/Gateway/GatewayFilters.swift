@@ -1,12 +1,12 @@
 import Tree
 
-/// The filters of a rule, which change requests and answers, as directives of nginx.
+/// Translates a route rule's filters, which modify requests and responses, into nginx directives.
 struct GatewayFilters: Sendable {
   struct Header: Hashable, Sendable {
     let name: String
     let value: String
 
-    /// The name as nginx's variables have it.
+    /// The name as it appears in nginx variables.
     var safeName: String { name.lowercased().replacing("-", with: "_") }
   }
 
@@ -14,7 +14,7 @@ struct GatewayFilters: Sendable {
 
   init(_ all: [Value]) { self.all = all }
 
-  /// The settings of the first filter of a type; the documentation allows one of each.
+  /// The settings of the first filter of a type. The Gateway API allows one of each.
   private func first(_ type: String, _ member: String) -> Value? {
     all.first { $0["type"]?.string == type }?[member]
   }
@@ -30,11 +30,12 @@ struct GatewayFilters: Sendable {
 
   // MARK: Headers
 
+  /// The request headers whose values are appended to the client's.
   var added: [Header] {
     Self.headers(first("RequestHeaderModifier", "requestHeaderModifier")?["add"])
   }
 
-  /// The headers that a backend gets; one without a value is left out.
+  /// The headers to set on the proxied request. nginx removes a header whose value is empty.
   var requestHeaders: [Header] {
     let change = first("RequestHeaderModifier", "requestHeaderModifier")
     var headers = added.map {
@@ -43,14 +44,14 @@ struct GatewayFilters: Sendable {
     headers += Self.headers(change?["set"])
     headers += (change?["remove"]?.array ?? []).map { Header(name: $0.string ?? "", value: "") }
     let host = rewrite?["hostname"]?.string
-    for header in Self.usual where !headers.contains(where: { $0.name == header.name }) {
+    for header in Self.defaultHeaders where !headers.contains(where: { $0.name == header.name }) {
       headers.append(
         header.name == "Host" ? Header(name: "Host", value: host ?? header.value) : header)
     }
     return headers
   }
 
-  private static let usual = [
+  private static let defaultHeaders = [
     Header(name: "Host", value: "$gw_api_compliant_host"),
     Header(name: "X-Forwarded-For", value: "$proxy_add_x_forwarded_for"),
     Header(name: "X-Real-IP", value: "$remote_addr"),
@@ -61,7 +62,7 @@ struct GatewayFilters: Sendable {
     Header(name: "Connection", value: "$connection_upgrade"),
   ]
 
-  /// The directives that change an answer's headers.
+  /// The directives that modify response headers.
   var responseLines: [String] {
     let change = first("ResponseHeaderModifier", "responseHeaderModifier")
     func add(_ header: Header) -> String {
@@ -75,33 +76,35 @@ struct GatewayFilters: Sendable {
   // MARK: Paths
 
   /// The directives of a redirect.
-  static func lines(of redirect: Value, _ path: GatewayHost.Path, _ listener: Int64) -> [String] {
+  static func lines(of redirect: Value, _ path: GatewayHost.Path, _ listenerPort: Int64) -> [String]
+  {
     let host = redirect["hostname"]?.string ?? "$host"
     let port = redirect["port"]?.int
     let scheme = redirect["scheme"]?.string
-    // The usual port of a scheme that is named goes without saying.
-    let isUsual = port == nil || port == (scheme == "https" ? 443 : 80)
-    let place = scheme != nil && isUsual ? host : "\(host):\(port ?? listener)"
+    // Omit the port if the redirect names a scheme and uses its default port.
+    let isDefaultPort = port == nil || port == (scheme == "https" ? 443 : 80)
+    let authority = scheme != nil && isDefaultPort ? host : "\(host):\(port ?? listenerPort)"
     let status = redirect["statusCode"]?.int ?? 302
-    let start = "return \(status) \"\(scheme ?? "$scheme")://\(place)"
+    let start = "return \(status) \"\(scheme ?? "$scheme")://\(authority)"
     guard let change = redirect["path"].flatMap({ rewrite($0, path) }) else {
       return [start + "$request_uri\";"]
     }
     return ["rewrite \(change);", start + "$uri$is_args$args\";"]
   }
 
-  /// An expression and what takes its place; nil where a prefix is to be replaced and none was asked for.
+  /// The pattern and replacement for a `rewrite` directive; nil for ReplacePrefixMatch on a path
+  /// that is not a prefix.
   static func rewrite(_ change: Value, _ path: GatewayHost.Path) -> String? {
     if change["type"]?.string == "ReplaceFullPath" {
       return "^ \(change["replaceFullPath"]?.string ?? "/")"
     }
     guard path.type == "PathPrefix" else { return nil }
-    let given = change["replacePrefixMatch"]?.string ?? ""
-    let new = given.isEmpty ? "/" : given
-    let endsOld = path.path.hasSuffix("/")
-    let endsNew = new.hasSuffix("/")
-    // Between the new beginning and the rest stands one slash.
-    let rest = endsNew && !endsOld ? "(?:/([^?]*))?" : "([^?]*)?"
-    return "^\(path.path)\(rest) \(new)\(endsOld && !endsNew ? "/" : "")$1?$args?"
+    let replacement = change["replacePrefixMatch"]?.string ?? ""
+    let new = replacement.isEmpty ? "/" : replacement
+    let oldEndsInSlash = path.path.hasSuffix("/")
+    let newEndsInSlash = new.hasSuffix("/")
+    // Keep exactly one slash between the new prefix and the rest of the path.
+    let rest = newEndsInSlash && !oldEndsInSlash ? "(?:/([^?]*))?" : "([^?]*)?"
+    return "^\(path.path)\(rest) \(new)\(oldEndsInSlash && !newEndsInSlash ? "/" : "")$1?$args?"
   }
 }

@@ -1,6 +1,7 @@
 import Resources
 
-/// A host and port that a Gateway's nginx serves: its paths, and for each the rules that may answer, best first.
+/// A virtual server in a Gateway's nginx: a hostname and port, with the route rules for each path
+/// in order of precedence.
 struct GatewayHost: Sendable {
   /// The rules of one path.
   struct Path: Sendable {
@@ -8,15 +9,15 @@ struct GatewayHost: Sendable {
     let type: String
     var choices: [Choice] = []
 
-    /// True where the path alone decides.
+    /// True if the path alone selects the rule, without conditions on the method, headers or query.
     var isPlain: Bool { choices.count == 1 && choices[0].match.isPathOnly }
   }
 
-  /// A rule that answers where its match fits.
+  /// One match of a route rule, which is a candidate for the requests to a path.
   struct Choice: Sendable {
     let match: GatewayRoute.Match
     let rule: GatewayRoute.Rule
-    /// The name of its share among several backends: `group_NAMESPACE__ROUTE_ruleN`.
+    /// The name of the rule's traffic split among its backends: `group_NAMESPACE__ROUTE_ruleN`.
     let group: String
     private let created: Int64
     private let key: ObjectKey
@@ -31,8 +32,8 @@ struct GatewayHost: Sendable {
       group = "group_\(key.namespace)__\(key.name)_rule\(number)"
     }
 
-    /// The documentation's order behind host and path: a method, the most headers, the most parameters, the oldest
-    /// route, its name.
+    /// The Gateway API's precedence for the same host and path: a method match, the most header
+    /// matches, the most query matches, the oldest route, and then the route's namespace and name.
     func precedes(_ other: Choice) -> Bool {
       if (match.method == nil) != (other.match.method == nil) { return match.method != nil }
       if match.headers.count != other.match.headers.count {
@@ -47,11 +48,11 @@ struct GatewayHost: Sendable {
 
   let name: String
   let port: Int64
-  /// The Secret with the certificate that it shows.
+  /// The Secret with the server's TLS certificate.
   let certificate: ObjectKey?
   private(set) var paths: [Path] = []
 
-  /// The hosts of a Gateway, by port and name.
+  /// A Gateway's virtual servers, sorted by port and name.
   static func all(of gateway: GatewayGraph.Gateway, _ routes: [GatewayRoute]) -> [GatewayHost] {
     var hosts: [GatewayHost] = []
     for listener in gateway.listeners where listener.isValid {
@@ -59,17 +60,17 @@ struct GatewayHost: Sendable {
         let names = route.parents.filter { $0.gateway == gateway.object.key }
           .flatMap(\.hosts).filter { $0.listener == listener.name }.flatMap(\.hosts)
         for name in names {
-          let known = hosts.firstIndex { $0.name == name && $0.port == listener.port }
-          let place = known ?? hosts.count
-          if known == nil {
+          let existingIndex = hosts.firstIndex { $0.name == name && $0.port == listener.port }
+          let index = existingIndex ?? hosts.count
+          if existingIndex == nil {
             hosts.append(
               GatewayHost(name: name, port: listener.port, certificate: listener.certificate))
           }
-          hosts[place].add(route)
+          hosts[index].add(route)
         }
       }
     }
-    for place in hosts.indices { hosts[place].sort() }
+    for index in hosts.indices { hosts[index].sort() }
     return hosts.sorted { left, right in
       left.port == right.port ? left.name.precedes(right.name) : left.port < right.port
     }
@@ -78,17 +79,17 @@ struct GatewayHost: Sendable {
   private mutating func add(_ route: GatewayRoute) {
     for (number, rule) in route.rules.enumerated() {
       for match in rule.matches {
-        let known = paths.firstIndex { $0.path == match.path && $0.type == match.type }
-        let place = known ?? paths.count
-        if known == nil { paths.append(Path(path: match.path, type: match.type)) }
-        paths[place].choices.append(Choice(match, rule, number, of: route))
+        let existingIndex = paths.firstIndex { $0.path == match.path && $0.type == match.type }
+        let index = existingIndex ?? paths.count
+        if existingIndex == nil { paths.append(Path(path: match.path, type: match.type)) }
+        paths[index].choices.append(Choice(match, rule, number, of: route))
       }
     }
   }
 
   private mutating func sort() {
-    for place in paths.indices {
-      paths[place].choices.sort { $0.precedes($1) }
+    for index in paths.indices {
+      paths[index].choices.sort { $0.precedes($1) }
     }
     paths.sort { left, right in
       left.path == right.path ? left.type.precedes(right.type) : left.path.precedes(right.path)

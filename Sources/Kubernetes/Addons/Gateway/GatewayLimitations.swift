@@ -14,8 +14,9 @@ package enum GatewayLimitations {
         "Here it has no effect. Matches, weights, redirects, rewrites, header changes and TLS termination do work.",
         "这里它不起作用。匹配规则、权重、重定向、重写、修改 HTTP 头和 TLS 终止都会生效。")))
 
-  /// Stands for every field of an NginxProxy that is not in `proxyFields`.
+  /// The table key for any NginxProxy field that is not in `proxyFields`.
   private static let otherProxyFields: String = "NginxProxy (other fields)"
+  /// The NginxProxy fields that are simulated.
   private static let proxyFields: [String] = [
     "deployment.replicas", "deployment.container.image", "service.type", "service.nodePorts",
     "service.externalTrafficPolicy",

@@ -1,17 +1,18 @@
 import Resources
 import Tree
 
-/// A listener of a Gateway: a port and a name on which it takes requests.
+/// A Gateway's listener, which accepts requests for a port, protocol and hostname.
 struct GatewayListener: Sendable {
   let name: String
   let port: Int64
-  /// `HTTP`, `HTTPS`.
+  /// The `protocol` field. Only those in `protocols` are valid.
   let scheme: String
-  /// Empty where every host is meant.
+  /// The hostname; empty for any host.
   let host: String
-  /// Whose routes may attach: `Same`, `All`, `Selector`.
+  /// `allowedRoutes.namespaces.from`: `Same`, `All` or `Selector`.
   let origin: String
   let selector: Selector
+  /// The route kinds that may attach (`allowedRoutes.kinds`).
   let kinds: [Value]
   private(set) var conditions = GatewayConditions()
   private(set) var isValid = true
@@ -31,10 +32,10 @@ struct GatewayListener: Sendable {
     origin = namespaces?["from"]?.string ?? "Same"
     let labels = namespaces?["selector"].flatMap { try? LabelSelector(tree: $0) }
     selector = labels?.requirements ?? .nothing
-    let usual = Self.routeKinds.map { kind -> Value in
+    let defaultKinds = Self.routeKinds.map { kind -> Value in
       ["group": .string(GatewayGraph.group), "kind": .string(kind)]
     }
-    kinds = tree["allowedRoutes"]?["kinds"]?.array ?? usual
+    kinds = tree["allowedRoutes"]?["kinds"]?.array ?? defaultKinds
   }
 
   mutating func refuse(_ conditions: [StandardCondition]) {
@@ -42,7 +43,8 @@ struct GatewayListener: Sendable {
     isValid = false
   }
 
-  /// Refuses it where its own settings are wrong, whatever the other listeners are.
+  /// Marks the listener invalid if its own settings are wrong. `GatewayGraph` checks for conflicts
+  /// between listeners.
   mutating func validate(_ tree: Value, in namespace: String, _ references: GatewayReferences) {
     guard Self.protocols.contains(scheme) else {
       return refuse(
@@ -51,9 +53,10 @@ struct GatewayListener: Sendable {
           "protocol: Unsupported value: \(quoted(scheme)): supported values: \"HTTP\", \"HTTPS\", \"TLS\""
         ))
     }
-    if let other = kinds.first(where: { !Self.isSupported($0) }) {
+    if let unsupported = kinds.first(where: { !Self.isSupported($0) }) {
       let name: String =
-        (other["group"]?.string ?? GatewayGraph.group) + "/" + (other["kind"]?.string ?? "")
+        (unsupported["group"]?.string ?? GatewayGraph.group) + "/"
+        + (unsupported["kind"]?.string ?? "")
       return refuse(
         GatewayConditions.routeKindRefused(
           "Unsupported route kind for protocol \(scheme) \(quoted(name))"))
@@ -78,11 +81,11 @@ struct GatewayListener: Sendable {
         ))
     }
     for (field, supported) in [("kind", "Secret"), ("group", "")] {
-      guard let given = reference[field]?.string, given != supported else { continue }
+      guard let actual = reference[field]?.string, actual != supported else { continue }
       return refuse(
         GatewayConditions.certificateRefused(
           "InvalidCertificateRef",
-          "tls.certificateRefs[0].\(field): Unsupported value: \(quoted(given)): supported values: \(quoted(supported))"
+          "tls.certificateRefs[0].\(field): Unsupported value: \(quoted(actual)): supported values: \(quoted(supported))"
         ))
     }
     let key = ObjectKey(
@@ -105,11 +108,11 @@ struct GatewayListener: Sendable {
   }
 
   private static func isSupported(_ kind: Value) -> Bool {
-    kind["group"]?.string ?? GatewayGraph.group == GatewayGraph.group
+    (kind["group"]?.string ?? GatewayGraph.group) == GatewayGraph.group
       && routeKinds.contains(kind["kind"]?.string ?? "")
   }
 
-  /// True where routes of this namespace may attach.
+  /// True if a route of this kind and namespace may attach. `gateway` is the Gateway's namespace.
   func allows(_ kind: String, in namespace: Object<Namespace>?, gateway: String) -> Bool {
     guard kinds.allSatisfy(Self.isSupported), kinds.contains(where: { $0["kind"]?.string == kind })
     else { return false }
@@ -120,13 +123,14 @@ struct GatewayListener: Sendable {
     }
   }
 
-  /// The hosts of a route for which this listener takes requests; none where they have nothing in common.
+  /// The intersection of a route's hostnames with the listener's; empty if they have none in
+  /// common.
   func hosts(of route: [String]) -> [String] {
     if route.isEmpty { return [host.isEmpty ? GatewayGraph.anyHost : host] }
     return route.compactMap { Self.narrower(host, $0) }
   }
 
-  /// The narrower of two names of which one covers the other.
+  /// The more specific of two hostnames if one covers the other; otherwise nil.
   private static func narrower(_ listener: String, _ route: String) -> String? {
     if listener.isEmpty || listener == route { return route }
     func covers(_ wide: String, _ narrow: String) -> Bool {
@@ -136,7 +140,7 @@ struct GatewayListener: Sendable {
     return covers(route, listener) ? listener : nil
   }
 
-  /// Its part of the Gateway's status.
+  /// The listener's entry in the Gateway's status.
   func status(_ time: Time, _ generation: Int64) -> Value {
     var all = GatewayConditions(isValid ? GatewayConditions.listenerAccepted : [])
     all.add(conditions.all)

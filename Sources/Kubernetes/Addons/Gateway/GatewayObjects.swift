@@ -1,11 +1,12 @@
 import Resources
 import Tree
 
-/// The objects that NGINX Gateway Fabric makes for a Gateway: an account, a Service and a Deployment, all `NAME-nginx`
-/// (`internal/controller/provisioner`). What its agent needs beside them is left out.
+/// The ServiceAccount, Service and Deployment that NGINX Gateway Fabric creates for a Gateway, all
+/// named `NAME-nginx` (`internal/controller/provisioner`). The objects that only its agent needs
+/// are omitted.
 struct GatewayObjects: Sendable {
   let gateway: CustomObject
-  /// `nginx-gateway`, the release that the controller belongs to.
+  /// The controller's release name, such as `nginx-gateway`.
   let instance: String
   /// `spec.kubernetes` of the NginxProxy that the class names.
   let settings: Value
@@ -36,7 +37,7 @@ struct GatewayObjects: Sendable {
     return metadata
   }
 
-  /// The ports of its listeners, each once.
+  /// The listeners' ports, sorted and without duplicates.
   private var ports: [Int64] {
     (gateway.content[path: ["spec", "listeners"]]?.array ?? []).compactMap { $0["port"]?.int }
       .reduce(into: []) { all, port in if !all.contains(port) { all.append(port) } }.sorted()
@@ -45,8 +46,8 @@ struct GatewayObjects: Sendable {
   var account: Value { ["apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata] }
 
   var service: Value {
-    let own = settings["service"]
-    let type = own?["type"]?.string ?? "LoadBalancer"
+    let serviceSettings = settings["service"]
+    let type = serviceSettings?["type"]?.string ?? "LoadBalancer"
     var spec: Value = [
       "type": .string(type), "selector": labels,
       "ports": .array(
@@ -55,13 +56,13 @@ struct GatewayObjects: Sendable {
             "name": .string("port-\(port)"), "port": .int(port), "protocol": "TCP",
             "targetPort": .int(port),
           ]
-          let node = own?["nodePorts"]?.array?.first { $0["listenerPort"]?.int == port }
+          let node = serviceSettings?["nodePorts"]?.array?.first { $0["listenerPort"]?.int == port }
           if type != "ClusterIP", let number = node?["port"] { tree["nodePort"] = number }
           return tree
         }),
     ]
     if type != "ClusterIP" {
-      spec["externalTrafficPolicy"] = own?["externalTrafficPolicy"] ?? "Local"
+      spec["externalTrafficPolicy"] = serviceSettings?["externalTrafficPolicy"] ?? "Local"
     }
     return ["apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec]
   }

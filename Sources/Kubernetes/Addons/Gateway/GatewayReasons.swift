@@ -2,25 +2,29 @@ import Messages
 import Resources
 import Tree
 
-// Gateways and routes, explained from the conditions that their controller set.
+// Explains Gateways and routes for `why`, from the conditions that their controller has set.
 extension CustomObject {
+  /// A route's rules, flattened into one for each backend, match and hostname.
   package func proxyRules(_ api: APIServer) -> [ProxyRule] {
     let listeners: [Value] = parents(api).flatMap(listeners(of:))
     let ports: [Int64] = listeners.compactMap { $0["port"]?.int }
-    let own: [String] = items("spec", "hostnames").compactMap(\.string)
-    let hosts: [String] = own.isEmpty ? listeners.map { $0["hostname"]?.string ?? "" } : own
+    let routeHosts: [String] = items("spec", "hostnames").compactMap(\.string)
+    let hosts: [String] =
+      routeHosts.isEmpty ? listeners.map { $0["hostname"]?.string ?? "" } : routeHosts
     return items("spec", "rules").enumerated().flatMap { index, rule in
       let matches = (rule["matches"]?.array ?? [.emptyObject]).map(GatewayRoute.Match.init)
       let isRedirect: Bool = GatewayFilters(rule["filters"]?.array ?? []).redirect != nil
       let targets: [Value] = isRedirect ? [.emptyObject] : rule["backendRefs"]?.array ?? []
       return targets.flatMap { tree in
-        let to = GatewayRoute.Backend(service: key(tree), port: tree["port"]?.int ?? 0, weight: 1)
+        let backend = GatewayRoute.Backend(
+          service: key(tree), port: tree["port"]?.int ?? 0, weight: 1)
         return matches.flatMap { match in hosts.map { (match, $0) } }.map { match, host in
           let conditions: Int =
             match.headers.count + match.parameters.count + (match.method == nil ? 0 : 1)
           return ProxyRule(
             owner: self, host: host, path: match.path, isExact: match.type == "Exact",
-            service: to.service, port: "\(to.port)", upstream: to.name, hostField: "spec.hostnames",
+            service: backend.service, port: "\(backend.port)", upstream: backend.name,
+            hostField: "spec.hostnames",
             pathField: "spec.rules[\(index)].matches", weight: tree["weight"]?.int ?? 1,
             conditions: conditions, listenerPorts: ports, isRedirect: isRedirect)
         }
@@ -28,21 +32,23 @@ extension CustomObject {
     }
   }
 
-  /// Why a Gateway or a route is not accepted. It leaves missing backends to the route's rules.
+  /// Why a Gateway or route is not accepted. Missing backends are explained separately, through
+  /// `proxyRules`.
   package func gatewayReason(_ api: APIServer) -> Reason? {
     parents(api).compactMap { reason(for: $0, api) }.first
   }
 
   private typealias Parent = (kind: Int, key: ObjectKey, object: CustomObject?)
 
-  /// The listeners that a route names. If it names none that exist, all count, so that its rules can explain the rejection.
+  /// The listeners that a route refers to. If none matches, returns all of them, so that the route
+  /// still has rules with which to explain the rejection.
   private func listeners(of parent: Parent) -> [Value] {
     let all: [Value] = parent.object?.items("spec", "listeners") ?? []
     let references: [Value] = items("spec", "parentRefs").filter { key($0) == parent.key }
     let named: [Value] = all.filter { listener in
       references.contains { reference in
-        [("sectionName", "name"), ("port", "port")].allSatisfy { own, theirs in
-          reference[own].map { $0 == listener[theirs] } ?? true
+        [("sectionName", "name"), ("port", "port")].allSatisfy { referenceField, listenerField in
+          reference[referenceField].map { $0 == listener[listenerField] } ?? true
         }
       }
     }
@@ -61,28 +67,34 @@ extension CustomObject {
       items("status", "listeners")
       + items("status", "parents").filter { $0["parentRef"].map(self.key(_:)) == key }
     let all = parts.flatMap { $0["conditions"]?.array ?? [] } + items("status", "conditions")
-    let open = all.filter { !["NoConflicts", "BackendNotFound"].contains($0["reason"]?.string) }
-    let failure: Value? = open.first { $0["status"] != "True" }
+    let relevant = all.filter {
+      !["NoConflicts", "BackendNotFound"].contains($0["reason"]?.string)
+    }
+    let failure: Value? = relevant.first { $0["status"] != "True" }
     if failure == nil, !all.isEmpty { return nil }
     let reason: String = failure?["reason"]?.string ?? ""
     let message: String = failure?["message"]?.string ?? "Waiting for controller"
     let field: String? = Self.listenerFields[reason]
     let values = parent.items("spec", "listeners").compactMap { $0[field ?? ""]?.json() }.brief
-    let own: String =
-      field == "hostname" ? "spec.hostnames" : field == nil ? "spec.rules" : "spec.parentRefs"
-    let setting: String = key.namespace.isEmpty ? "spec.listeners" : own
-    let end: String = field.map { " (\($0): \(values))" } ?? ""
+    let routeField: String =
+      switch field {
+      case "hostname": "spec.hostnames"
+      case nil: "spec.rules"
+      default: "spec.parentRefs"
+      }
+    let setting: String = key.namespace.isEmpty ? "spec.listeners" : routeField
+    let detail: String = field.map { " (\($0): \(values))" } ?? ""
     return Reason(
       .init(self),
       failure == nil ? .unavailable(Setting(parent)) : .invalid(.field(setting), value: reason),
       Text(
-        "\(title), which uses \(parent.title), is not in effect: \(message)\(end)",
-        "\(title)（使用 \(parent.title)）没有生效：\(message)\(end)"),
+        "\(title), which uses \(parent.title), is not in effect: \(message)\(detail)",
+        "\(title)（使用 \(parent.title)）没有生效：\(message)\(detail)"),
       evidence: [.describe(self, shows: reason)]
     ).blocked(by: failure == nil || reason == "InvalidListener" ? [.init(parent)] : [])
   }
 
-  /// The field of the listeners that a route disagrees with.
+  /// The listener field that a route conflicts with, by condition reason.
   private static let listenerFields: [String: String] = [
     "NotAllowedByListeners": "allowedRoutes", "NoMatchingListenerHostname": "hostname",
     "NoMatchingParent": "name",
@@ -90,15 +102,17 @@ extension CustomObject {
 
   /// A Gateway's class, or a route's Gateways.
   private func parents(_ api: APIServer) -> [Parent] {
-    let own: ObjectKey? = content["spec"]?["gatewayClassName"]?.string.map { ObjectKey("", $0) }
-    let plural: String = (own == nil ? "gateways." : "gatewayclasses.") + GatewayGraph.group
+    let classKey: ObjectKey? = content["spec"]?["gatewayClassName"]?.string.map {
+      ObjectKey("", $0)
+    }
+    let plural: String = (classKey == nil ? "gateways." : "gatewayclasses.") + GatewayGraph.group
     guard let kind = api.types.lastIndex(where: { $0.resource.groupResource == plural }) else {
       return []
     }
     let references: [Value] = items("spec", "parentRefs").filter {
-      $0["kind"]?.string ?? "Gateway" == "Gateway"
+      ($0["kind"]?.string ?? "Gateway") == "Gateway"
     }
-    let keys: [ObjectKey] = own.map { [$0] } ?? references.map(key(_:))
+    let keys: [ObjectKey] = classKey.map { [$0] } ?? references.map(key(_:))
     return keys.map { (kind, $0, api.store.get(kind, $0) as? CustomObject) }
   }
 

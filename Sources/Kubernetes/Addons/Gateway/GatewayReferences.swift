@@ -3,22 +3,24 @@ import Resources
 import Store
 import Tree
 
-/// The Services, Secrets and namespaces that Gateways and routes refer to, and the grants that let them.
+/// Looks up the Services, Secrets and namespaces that Gateways and routes refer to, and checks
+/// ReferenceGrants.
 struct GatewayReferences: Sendable {
-  private let look: ReconcileContext
+  private let context: ReconcileContext
   private let grants: [CustomObject]
 
-  init(_ look: ReconcileContext) {
-    self.look = look
-    grants = look.all("referencegrants." + GatewayGraph.group)
+  init(_ context: ReconcileContext) {
+    self.context = context
+    grants = context.all("referencegrants." + GatewayGraph.group)
   }
 
-  func service(_ key: ObjectKey) -> Object<Service>? { look.cache.get(Service.self, key) }
+  func service(_ key: ObjectKey) -> Object<Service>? { context.cache.get(Service.self, key) }
   func namespace(_ name: String) -> Object<Namespace>? {
-    look.cache.get(Namespace.self, ObjectKey("", name))
+    context.cache.get(Namespace.self, ObjectKey("", name))
   }
 
-  /// True where a ReferenceGrant in the object's own namespace lets another namespace refer to it.
+  /// True if a ReferenceGrant in the target's namespace allows objects of the kind `source` in
+  /// `namespace` to refer to the target, which `kind` and `key` identify.
   func allow(
     _ kind: String, _ key: ObjectKey, from source: String, in namespace: String
   ) -> Bool {
@@ -35,9 +37,9 @@ struct GatewayReferences: Sendable {
     }
   }
 
-  /// Why a Secret is no certificate; nil where it is one.
+  /// Why a Secret cannot be used as a certificate; nil if it can.
   func problem(ofCertificate key: ObjectKey) -> String? {
-    guard let secret = look.cache.get(Secret.self, key) else { return "secret does not exist" }
+    guard let secret = context.cache.get(Secret.self, key) else { return "secret does not exist" }
     let type = secret.body.type
     if type == "kubernetes.io/tls" { return nil }
     return "secret type must be \"kubernetes.io/tls\" not \(quoted(type))"

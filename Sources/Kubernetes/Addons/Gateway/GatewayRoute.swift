@@ -1,9 +1,9 @@
 import Resources
 import Tree
 
-/// An HTTPRoute or a GRPCRoute, as far as a Gateway's controller has understood it.
+/// A parsed and validated HTTPRoute or GRPCRoute.
 struct GatewayRoute: Sendable {
-  /// A rule: the requests that it is for, what is done to them, and who answers.
+  /// A route rule, with its matches, filters and backends.
   struct Rule: Sendable {
     let matches: [Match]
     let filters: [Value]
@@ -12,7 +12,7 @@ struct GatewayRoute: Sendable {
     var isGRPC = false
   }
 
-  /// Conditions that a request must meet, beside its host.
+  /// The conditions that a request must meet, apart from its host.
   struct Match: Sendable {
     /// `Exact`, `PathPrefix`, `RegularExpression`.
     let type: String
@@ -40,7 +40,8 @@ struct GatewayRoute: Sendable {
     var isPathOnly: Bool { method == nil && headers.isEmpty && parameters.isEmpty }
   }
 
-  /// A Service to which a share of the requests goes; one that cannot be used answers 500.
+  /// A Service that receives a weighted share of the requests. An invalid backend's share gets a
+  /// 500 response.
   struct Backend: Sendable {
     let service: ObjectKey
     let port: Int64
@@ -50,12 +51,12 @@ struct GatewayRoute: Sendable {
     var name: String { "\(service.namespace)_\(service.name)_\(port)" }
   }
 
-  /// A Gateway that it names as its parent, and what came of that.
+  /// A Gateway in `parentRefs`, with the result of attaching the route to it.
   struct Parent: Sendable {
     let gateway: ObjectKey
     var listener: String?
     var failure: [StandardCondition] = []
-    /// By the listener's name: the hosts for which it sends requests here.
+    /// The hostnames that each listener routes here.
     var hosts: [(listener: String, hosts: [String])] = []
   }
 
@@ -72,17 +73,17 @@ struct GatewayRoute: Sendable {
     hosts = spec["hostnames"]?.array?.compactMap(\.string) ?? []
     var problems: [String] = []
     for (number, tree) in (spec["rules"]?.array ?? []).enumerated() {
-      let place = "spec.rules[\(number)]"
+      let fieldPath = "spec.rules[\(number)]"
       let matches = (tree["matches"]?.array ?? [.emptyObject]).map(Match.init)
-      let found = Self.problems(matches, tree["filters"]?.array ?? [], place)
+      let found = Self.problems(matches, tree["filters"]?.array ?? [], fieldPath)
       if !found.isEmpty {
         problems += found
-        // Its number counts in names, though it does nothing.
+        // Keep an empty rule, because the later rules' indexes appear in generated names.
         rules.append(Rule(matches: [], filters: [], backends: []))
         continue
       }
       let backends = (tree["backendRefs"]?.array ?? []).enumerated().map { index, reference in
-        backend(reference, "\(place).backendRefs[\(index)]", references)
+        backend(reference, "\(fieldPath).backendRefs[\(index)]", references)
       }
       rules.append(
         Rule(
@@ -98,15 +99,15 @@ struct GatewayRoute: Sendable {
         : GatewayConditions.rulesRefused("All rules are invalid: " + text))
   }
 
-  /// The values that nginx's configuration could not hold, each with the reason.
+  /// A validation error for each path or filter that would be unsafe in nginx's configuration.
   private static func problems(
-    _ matches: [Match], _ filters: [Value], _ place: String
+    _ matches: [Match], _ filters: [Value], _ fieldPath: String
   ) -> [String] {
     var problems: [String] = []
     for (number, match) in matches.enumerated() {
       if !match.path.hasPrefix("/") || match.path.contains(where: { " \t\r\n{};".contains($0) }) {
         problems.append(
-          "\(place).matches[\(number)].path.value: Invalid value: \(quoted(match.path)): must start with / and must not include any whitespace character, `{`, `}` or `;` (e.g. '/',  or '/path',  or '/path/subpath-123', regex used for validation is '/[^\\s{};]*')"
+          "\(fieldPath).matches[\(number)].path.value: Invalid value: \(quoted(match.path)): must start with / and must not include any whitespace character, `{`, `}` or `;` (e.g. '/',  or '/path',  or '/path/subpath-123', regex used for validation is '/[^\\s{};]*')"
         )
       }
     }
@@ -115,34 +116,34 @@ struct GatewayRoute: Sendable {
       let member =
         type == "URLRewrite" ? "urlRewrite" : type.prefix(1).lowercased() + type.dropFirst()
       if filter[member] == nil {
-        problems.append("\(place).filters[\(number)].\(member): Required value: cannot be nil")
+        problems.append("\(fieldPath).filters[\(number)].\(member): Required value: cannot be nil")
       } else if !isSafe(filter) {
         problems.append(
-          "\(place).filters[\(number)].\(member): Invalid value: a valid value must have all '\"' escaped and must not contain any '$' or end with an unescaped '\\'"
+          "\(fieldPath).filters[\(number)].\(member): Invalid value: a valid value must have all '\"' escaped and must not contain any '$' or end with an unescaped '\\'"
         )
       }
     }
     return problems
   }
 
-  /// True where nginx's configuration can hold every text of a filter.
+  /// True if every string in a filter is safe to put in nginx's configuration.
   private static func isSafe(_ value: Value, named name: String = "") -> Bool {
     switch value {
     case .object(let members):
       return members.allSatisfy { key, member in isSafe(member, named: key) }
     case .array(let elements): return elements.allSatisfy { isSafe($0, named: name) }
     case .string(let text):
-      // These stand there without quotes.
-      let isBare = ["name", "remove", "replaceFullPath", "replacePrefixMatch"].contains(name)
-      let signs = isBare ? "\"\\$\r\n \t;{}" : "\"\\$\r\n"
-      return !text.contains { signs.contains($0) }
+      // These fields are written without quotes.
+      let isUnquoted = ["name", "remove", "replaceFullPath", "replacePrefixMatch"].contains(name)
+      let forbidden = isUnquoted ? "\"\\$\r\n \t;{}" : "\"\\$\r\n"
+      return !text.contains { forbidden.contains($0) }
     default: return true
     }
   }
 
-  /// Finds a Service; the first thing that is wrong with the reference becomes a condition.
+  /// Resolves a backend reference. If it is invalid, adds a condition for its first problem.
   private mutating func backend(
-    _ tree: Value, _ place: String, _ references: GatewayReferences
+    _ tree: Value, _ fieldPath: String, _ references: GatewayReferences
   ) -> Backend {
     let key = ObjectKey(
       tree["namespace"]?.string ?? object.namespace, tree["name"]?.string ?? "")
@@ -156,29 +157,29 @@ struct GatewayRoute: Sendable {
         + (object.resource.kind == "HTTPRoute" ? ", \"inference.networking.k8s.io\"" : "")
       refusal = (
         "InvalidKind",
-        "\(place).group: Unsupported value: \(quoted(group)): supported values: \(supported)"
+        "\(fieldPath).group: Unsupported value: \(quoted(group)): supported values: \(supported)"
       )
     } else if kind != "Service" {
       refusal = (
         "InvalidKind",
-        "\(place).kind: Unsupported value: \(quoted(kind)): supported values: \"Service\""
+        "\(fieldPath).kind: Unsupported value: \(quoted(kind)): supported values: \"Service\""
       )
     } else if key.namespace != object.namespace,
       !references.allow("Service", key, from: object.resource.kind, in: object.namespace)
     {
       refusal = (
         "RefNotPermitted",
-        "\(place).namespace: Forbidden: Backend ref to Service \(key.text) not permitted by any ReferenceGrant"
+        "\(fieldPath).namespace: Forbidden: Backend ref to Service \(key.text) not permitted by any ReferenceGrant"
       )
     } else if port == 0 {
-      refusal = ("UnsupportedValue", "\(place).port: Required value: port cannot be nil")
+      refusal = ("UnsupportedValue", "\(fieldPath).port: Required value: port cannot be nil")
     } else if let service = references.service(key) {
       refusal =
         service.spec.ports.contains { Int64($0.port) == port }
         ? nil
         : ("BackendNotFound", "no matching port for Service \(key.name) and port \(port)")
     } else {
-      refusal = ("BackendNotFound", "\(place).name: Not found: \(quoted(key.name))")
+      refusal = ("BackendNotFound", "\(fieldPath).name: Not found: \(quoted(key.name))")
     }
     if let refusal {
       conditions.add(GatewayConditions.backendRefused(refusal.reason, refusal.message))
@@ -187,11 +188,12 @@ struct GatewayRoute: Sendable {
     return backend
   }
 
-  /// Its status: one entry for each parent of this controller's, and those of others as they are.
+  /// The route's status, with an entry for each of this controller's parents. Other controllers'
+  /// entries are preserved.
   func status(_ time: Time, controller: String) -> Value {
     let others = (object.content[path: ["status", "parents"]]?.array ?? [])
       .filter { $0["controllerName"]?.string != controller }
-    let own = parents.map { parent -> Value in
+    let ownEntries = parents.map { parent -> Value in
       var all = GatewayConditions(GatewayConditions.routeAccepted)
       all.add(conditions.all)
       all.add(parent.failure)
@@ -205,6 +207,6 @@ struct GatewayRoute: Sendable {
         "controllerName": .string(controller), "parentRef": reference,
       ]
     }
-    return ["parents": .array(others + own)]
+    return ["parents": .array(others + ownEntries)]
   }
 }

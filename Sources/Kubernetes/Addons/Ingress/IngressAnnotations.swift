@@ -1,7 +1,8 @@
 import Resources
 import Tree
 
-/// The ingress-nginx annotations of one Ingress (docs/user-guide/nginx-configuration/annotations.md).
+/// The ingress-nginx annotations of one Ingress
+/// (docs/user-guide/nginx-configuration/annotations.md).
 struct IngressAnnotations: Sendable {
   static let prefix: String = "nginx.ingress.kubernetes.io/"
   /// The annotations whose default is the ConfigMap key of the same name.
@@ -14,6 +15,7 @@ struct IngressAnnotations: Sendable {
   /// The data of the controller's ConfigMap.
   var defaults = StringMap()
 
+  /// An annotation's trimmed value, by its name after `prefix`; nil if it is missing or empty.
   subscript(name: String) -> String? {
     let value =
       ingress.metadata.annotations[Self.prefix + name]
@@ -24,8 +26,9 @@ struct IngressAnnotations: Sendable {
   /// A value as Go's `strconv.ParseBool` reads it.
   func flag(_ name: String) -> Bool? {
     let value = self[name]?.lowercased() ?? ""
-    return ["true", "t", "1"].contains(value)
-      ? true : ["false", "f", "0"].contains(value) ? false : nil
+    if ["true", "t", "1"].contains(value) { return true }
+    if ["false", "f", "0"].contains(value) { return false }
+    return nil
   }
 
   func list(_ name: String) -> [String] { (self[name] ?? "").split(separator: ",").map(\.trimmed) }
@@ -44,7 +47,7 @@ struct IngressAnnotations: Sendable {
     self["affinity"] == "cookie" ? self["session-cookie-name"] ?? "INGRESSCOOKIE" : nil
   }
 
-  /// The key by which the backend's pod is chosen; nil for round robin.
+  /// The key that is hashed to choose a backend pod; nil for round robin.
   var hashKey: String? { cookieName != nil ? "$affinity" : self["upstream-hash-by"] }
 
   /// Writes the directives that refuse or redirect a request, or add headers to the response.
@@ -68,10 +71,10 @@ struct IngressAnnotations: Sendable {
       text.line("add_header Strict-Transport-Security $hsts always;")
     }
     if flag("enable-cors") == true { writeCORS(&text) }
-    for (name, usual) in [("temporal-redirect", 302), ("permanent-redirect", 301)] {
+    for (name, defaultCode) in [("temporal-redirect", 302), ("permanent-redirect", 301)] {
       guard let url = self[name] else { continue }
       let code = self[name + "-code"].flatMap { Int($0) }.flatMap { 300...308 ~= $0 ? $0 : nil }
-      text.line("return \(code ?? usual) \(url.nginxQuoted);")
+      text.line("return \(code ?? defaultCode) \(url.nginxQuoted);")
     }
     if let cookieName { writeAffinity(cookieName, &text) }
   }
@@ -121,7 +124,7 @@ struct IngressAnnotations: Sendable {
     text.line("add_header Set-Cookie $affinity_cookie always;")
   }
 
-  /// The canary's share of the requests, as `split_clients` takes it; nil for none.
+  /// The canary's share of the requests, in `split_clients` syntax; nil if it gets none.
   var canaryShare: String? {
     let total = max(100, self["canary-weight-total"].flatMap { Int32($0) } ?? 100)
     let weight = min(total, self["canary-weight"].flatMap { Int32($0) } ?? 0)
@@ -130,7 +133,8 @@ struct IngressAnnotations: Sendable {
     return weight == total ? "*" : "\(hundredths / 100).\(hundredths / 10 % 10)\(hundredths % 10)%"
   }
 
-  /// Sets `$canary`. The header takes precedence over the cookie, and the cookie over the weight (lua/balancer.lua).
+  /// Sets `$canary`. The header takes precedence over the cookie, and the cookie over the weight
+  /// (lua/balancer.lua).
   func writeCanaryRules(_ text: inout NginxText) {
     func writeSwitch(_ variable: String) {
       text.line("if (\(variable) = always) { set $canary 1; }")
@@ -156,7 +160,7 @@ struct IngressAnnotations: Sendable {
 }
 
 extension String {
-  /// The text as one argument of an nginx directive.
+  /// The string quoted as a single argument of an nginx directive.
   var nginxQuoted: String {
     "\"" + replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""
   }

@@ -4,9 +4,10 @@ import Tree
 
 /// The nginx configuration that ingress-nginx generates from Ingresses.
 ///
-/// A Prefix becomes two locations, `= /foo` and `/foo/`, so that `/foobar` is no match; an Exact one wins over both.
+/// A Prefix path becomes two locations, `= /foo` and `/foo/`, so that `/foobar` does not match. An
+/// Exact path for `/foo` replaces the first of them.
 package struct IngressConfiguration: Sendable {
-  /// A backend as nginx knows it: its addresses, by `NAMESPACE-SERVICE-PORT`.
+  /// An nginx upstream, named `NAMESPACE-SERVICE-PORT`, with its pods' addresses.
   package struct Backend: Hashable, Sendable {
     package let name: String
     package let addresses: [String]
@@ -18,8 +19,8 @@ package struct IngressConfiguration: Sendable {
   }
 
   private struct Location {
-    /// `/foo/`, `= /foo`, `~* "^/foo"`.
-    let place: String
+    /// The argument of the `location` directive, such as `/foo/` or `= /foo`.
+    let pattern: String
     let path: String
     let annotations: IngressAnnotations
     let backend: String
@@ -33,7 +34,8 @@ package struct IngressConfiguration: Sendable {
     let host: String
     var locations: [Location] = []
     var certificate: IngressCertificate?
-    /// True when every path is a regular expression; one rewrite or `use-regex` turns this on for the whole host.
+    /// True when every path is a regular expression; one rewrite or `use-regex` turns this on for
+    /// the whole host.
     var usesExpressions = false
     var redirectsToTLS = false
     var aliases: [String] = []
@@ -48,11 +50,12 @@ package struct IngressConfiguration: Sendable {
   private let find: @Sendable (IngressService, String) -> Backend
   private let certificate: CertificateChoice
 
-  /// The certificate of a host; nil where its Ingress speaks of none.
+  /// Chooses a host's certificate; returns nil if the Ingress has no TLS section.
   package typealias CertificateChoice =
     @Sendable (_ host: String, Object<Ingress>) -> IngressCertificate?
 
-  /// - Parameter find: the backend of a Service in a namespace; one without addresses answers 503.
+  /// - Parameter find: resolves a Service in a namespace to its backend. A backend without
+  ///   addresses responds with 503.
   package init(
     _ ingresses: [Object<Ingress>], settings: StringMap = StringMap(),
     certificate: @escaping CertificateChoice = { $1.spec.tls.isEmpty ? nil : IngressCertificate() },
@@ -63,12 +66,13 @@ package struct IngressConfiguration: Sendable {
     self.certificate = certificate
     self.hasPasswords = hasPasswords
     let all = ingresses.map { IngressAnnotations(ingress: $0, defaults: settings) }
-    // The oldest has the say where two name the same path.
+    // `ingresses` is sorted oldest first, and the oldest wins if two define the same path.
     for annotations in all where !annotations.isCanary { add(annotations) }
     for annotations in all where annotations.isCanary { addCanary(annotations) }
   }
 
-  /// True when a controller serves an Ingress: by its class, else by the older annotation, else by the controller's flags.
+  /// True when a controller serves an Ingress: by its class, else by the older annotation, else by
+  /// the controller's flags.
   package static func selects(
     _ ingress: Object<Ingress>, classes: [String], for home: ControllerContainer? = nil
   ) -> Bool {
@@ -80,7 +84,8 @@ package struct IngressConfiguration: Sendable {
     return home?.option(flag) == "true" || home?.arguments.contains("--" + flag) == true
   }
 
-  /// Attaches a canary to the locations with the same host and path; without one it gets no requests.
+  /// Attaches a canary to the existing locations with the same host and path. Without such a
+  /// location, it gets no requests.
   private mutating func addCanary(_ annotations: IngressAnnotations) {
     for rule in annotations.ingress.spec.rules {
       let host = rule.host.isEmpty ? "_" : rule.host
@@ -94,7 +99,7 @@ package struct IngressConfiguration: Sendable {
         where location.path == text && location.canary == nil {
           servers[server].locations[index].canary = canaries.count
         }
-        canaries.append((annotations, keep(backend)))
+        canaries.append((annotations, register(backend)))
       }
     }
   }
@@ -106,33 +111,33 @@ package struct IngressConfiguration: Sendable {
     let usesExpressions =
       annotations["rewrite-target"] != nil || annotations.flag("use-regex") == true
     if let service = spec.defaultBackend?.service {
-      let name = keep(find(service, namespace))
+      let name = register(find(service, namespace))
       // The default backend serves requests that match no host and no path of any Ingress.
-      put(Location(place: "/", path: "/", annotations: annotations, backend: name), on: "_")
+      put(Location(pattern: "/", path: "/", annotations: annotations, backend: name), on: "_")
     }
     for rule in spec.rules {
       let host = rule.host.isEmpty ? "_" : rule.host
-      let place = self.place(of: host)
-      if usesExpressions { servers[place].usesExpressions = true }
-      // The oldest Ingress that has one decides for the host.
-      if !rule.host.isEmpty, servers[place].certificate == nil,
+      let index = serverIndex(of: host)
+      if usesExpressions { servers[index].usesExpressions = true }
+      // The oldest Ingress with TLS determines the host's certificate.
+      if !rule.host.isEmpty, servers[index].certificate == nil,
         let chosen = certificate(rule.host, ingress)
       {
-        servers[place].certificate = chosen
-        servers[place].redirectsToTLS = annotations.flag("ssl-redirect") != false
+        servers[index].certificate = chosen
+        servers[index].redirectsToTLS = annotations.flag("ssl-redirect") != false
       }
-      if annotations.flag("force-ssl-redirect") == true { servers[place].redirectsToTLS = true }
-      servers[place].aliases += annotations.list("server-alias")
-      servers[place].appRoot = servers[place].appRoot ?? annotations["app-root"]
+      if annotations.flag("force-ssl-redirect") == true { servers[index].redirectsToTLS = true }
+      servers[index].aliases += annotations.list("server-alias")
+      servers[index].appRoot = servers[index].appRoot ?? annotations["app-root"]
       for path in rule.http?.paths ?? [] {
         guard let service = path.backend.service else { continue }
-        let name = keep(find(service, namespace))
+        let name = register(find(service, namespace))
         hashKeys[name] = hashKeys[name] ?? annotations.hashKey
         let text = path.path.isEmpty ? "/" : path.path
-        for place in Self.places(text, path.pathType ?? "ImplementationSpecific") {
+        for pattern in Self.locationPatterns(text, path.pathType ?? "ImplementationSpecific") {
           put(
             Location(
-              place: place, path: text, annotations: annotations, backend: name,
+              pattern: pattern, path: text, annotations: annotations, backend: name,
               isExact: path.pathType == "Exact"),
             on: host)
         }
@@ -140,7 +145,7 @@ package struct IngressConfiguration: Sendable {
     }
   }
 
-  private static func places(_ path: String, _ type: String) -> [String] {
+  private static func locationPatterns(_ path: String, _ type: String) -> [String] {
     switch type {
     case "Exact": return ["= " + path]
     case "Prefix" where path != "/":
@@ -150,15 +155,16 @@ package struct IngressConfiguration: Sendable {
     }
   }
 
-  private mutating func place(of host: String) -> Int {
-    if let place = servers.firstIndex(where: { $0.host == host }) { return place }
+  /// Returns the index of a host's server, and adds the server if necessary.
+  private mutating func serverIndex(of host: String) -> Int {
+    if let index = servers.firstIndex(where: { $0.host == host }) { return index }
     servers.append(Server(host: host))
     return servers.count - 1
   }
 
   private mutating func put(_ location: Location, on host: String) {
-    let server = place(of: host)
-    guard let old = servers[server].locations.firstIndex(where: { $0.place == location.place })
+    let server = serverIndex(of: host)
+    guard let old = servers[server].locations.firstIndex(where: { $0.pattern == location.pattern })
     else { return servers[server].locations.append(location) }
     // An exact match replaces a prefix match of the same path.
     if location.isExact, !servers[server].locations[old].isExact {
@@ -166,7 +172,8 @@ package struct IngressConfiguration: Sendable {
     }
   }
 
-  private mutating func keep(_ backend: Backend) -> String {
+  /// Adds a backend unless it is already known, and returns its name.
+  private mutating func register(_ backend: Backend) -> String {
     if !backends.contains(where: { $0.name == backend.name }) { backends.append(backend) }
     return backend.name
   }
@@ -233,43 +240,46 @@ package struct IngressConfiguration: Sendable {
   }
 
   private func writeLocations(of server: Server, _ text: inout NginxText) {
-    // Expressions are tried in order: the longest path has to come first.
+    // nginx tries regular expressions in order, so the longest path must come first.
     let locations =
       server.usesExpressions
-      ? server.locations.enumerated().sorted { one, other in
-        let left = one.element.path.utf8.count
-        let right = other.element.path.utf8.count
-        return left == right ? one.offset < other.offset : left > right
+      ? server.locations.enumerated().sorted { first, second in
+        let left = first.element.path.utf8.count
+        let right = second.element.path.utf8.count
+        return left == right ? first.offset < second.offset : left > right
       }.map(\.element) : server.locations
     var seen: [String] = []
     for location in locations {
-      let place = server.usesExpressions ? "~* \"^\(location.path)\"" : location.place
-      guard !seen.contains(place) else { continue }
-      seen.append(place)
-      write(location, at: place, of: server, &text)
+      let pattern = server.usesExpressions ? "~* \"^\(location.path)\"" : location.pattern
+      guard !seen.contains(pattern) else { continue }
+      seen.append(pattern)
+      write(location, at: pattern, of: server, &text)
     }
-    if server.locations.contains(where: { $0.place == "/" }) { return }
-    // A request that matches no path of the host goes to the default backend, or gets 404 without one.
-    let usual = server.host == "_" ? nil : servers[0].locations.first { $0.place == "/" }
-    if let usual {
-      write(usual, at: "/", of: server, &text)
+    if server.locations.contains(where: { $0.pattern == "/" }) { return }
+    // A request that matches no path of the host goes to the default backend, or gets 404 without
+    // one.
+    let defaultLocation =
+      server.host == "_" ? nil : servers[0].locations.first { $0.pattern == "/" }
+    if let defaultLocation {
+      write(defaultLocation, at: "/", of: server, &text)
     } else {
       text.line("location / { return 404; }")
     }
   }
 
-  /// A star stands for one label of the name, and not for several.
+  /// The `server_name` for a host. A wildcard becomes a regular expression, because it must match
+  /// exactly one DNS label.
   private static func name(of host: String) -> String {
     guard host.hasPrefix("*.") else { return host }
     return "~^(?<subdomain>[\\w-]+)" + host.dropFirst().replacing(".", with: "\\.") + "$"
   }
 
   private func write(
-    _ location: Location, at place: String, of server: Server, _ text: inout NginxText
+    _ location: Location, at pattern: String, of server: Server, _ text: inout NginxText
   ) {
     let annotations = location.annotations
-    let isAlive = backends.contains { $0.name == location.backend && !$0.addresses.isEmpty }
-    text.block("location " + place) {
+    let hasEndpoints = backends.contains { $0.name == location.backend && !$0.addresses.isEmpty }
+    text.block("location " + pattern) {
       $0.line("set $ingress_name \"\(annotations.ingress.name)\";")
       $0.line("set $proxy_upstream_name \"\(location.backend)\";")
       annotations.writePolicies(&$0, hasTLS: server.certificate != nil)
@@ -277,7 +287,7 @@ package struct IngressConfiguration: Sendable {
         $0.line("# Location denied: the Secret of auth-secret is missing or has no key auth")
         return $0.line("return 503;")
       }
-      guard isAlive else { return $0.line("return 503;") }
+      guard hasEndpoints else { return $0.line("return 503;") }
       if let index = location.canary {
         $0.line("set $canary $canary_weight_\(index);")
         canaries[index].annotations.writeCanaryRules(&$0)

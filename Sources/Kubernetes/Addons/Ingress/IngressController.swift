@@ -3,62 +3,65 @@ import Resources
 import Simulation
 import Tree
 
-/// The controller of ingress-nginx beside its nginx: it notes that it has seen an Ingress, and once a minute writes into
-/// the status where requests for it are to go (`internal/ingress/status/status.go`).
+/// The part of ingress-nginx that writes to the API. It records an event for each changed Ingress,
+/// and publishes its addresses in their status once a minute (`internal/ingress/status/status.go`).
+/// `IngressStore` generates the nginx configuration.
 struct IngressController: ControllerProgram {
   static let name = "nginx-ingress-controller"
   static let watched = [
     "ingresses.networking.k8s.io", "ingressclasses.networking.k8s.io", "services", "nodes", "pods",
   ]
-  /// How often it looks at the addresses (`--status-update-interval`).
+  /// The interval between status updates (`--status-update-interval`).
   private static let interval = Milliseconds.seconds(60)
 
-  /// The versions of Ingresses that it has told of.
+  /// The resource version of each Ingress at the last reconcile.
   private var versions: [ObjectKey: String] = [:]
   private var nextStatus: Instant?
 
   init(_ home: ControllerContainer) {}
 
-  /// The other kinds only tell the addresses, which it looks at once a minute anyway.
+  /// The other watched kinds affect only the addresses, which are polled.
   func isConcerned(by record: any Record) -> Bool {
     record is Object<Ingress> || record is Object<IngressClass>
   }
 
-  mutating func reconcile(_ look: inout ReconcileContext) {
-    let controller = look.home.option("controller-class") ?? IngressStore.controllerClass
-    let classes = look.all(IngressClass.self).filter { $0.body.spec.controller == controller }
+  mutating func reconcile(_ context: inout ReconcileContext) {
+    let controller = context.home.option("controller-class") ?? IngressStore.controllerClass
+    let classes = context.all(IngressClass.self).filter { $0.body.spec.controller == controller }
       .map(\.name)
-    let ingresses = look.all(Ingress.self).filter {
-      IngressConfiguration.selects($0, classes: classes, for: look.home)
+    let ingresses = context.all(Ingress.self).filter {
+      IngressConfiguration.selects($0, classes: classes, for: context.home)
     }
-    tell(of: ingresses, &look)
-    guard look.now >= nextStatus ?? look.now else { return }
-    nextStatus = look.now + Self.interval
-    look.again(after: Self.interval)
-    guard look.isLeading else { return }
-    let places = addresses(look)
+    reportChanges(served: ingresses, &context)
+    guard context.now >= (nextStatus ?? context.now) else { return }
+    nextStatus = context.now + Self.interval
+    context.again(after: Self.interval)
+    guard context.isLeading else { return }
+    let published = addresses(context)
     for ingress in ingresses {
       var tree = ingress.tree
-      let status: Value = ["loadBalancer": places.isEmpty ? [:] : ["ingress": .array(places)]]
-      if (tree["status"]?["loadBalancer"]?["ingress"]?.array ?? []) == places { continue }
+      let status: Value = ["loadBalancer": published.isEmpty ? [:] : ["ingress": .array(published)]]
+      if (tree["status"]?["loadBalancer"]?["ingress"]?.array ?? []) == published { continue }
       tree["status"] = status
-      look.update(
-        ingress, to: tree, look.kinds["ingresses.networking.k8s.io"] ?? 0, subresource: "status")
+      context.update(
+        ingress, to: tree, context.kinds["ingresses.networking.k8s.io"] ?? 0, subresource: "status")
     }
   }
 
-  /// Leaves an event at each Ingress that is new or has changed, and a line in the log, also for one that it passes over.
-  private mutating func tell(of own: [Object<Ingress>], _ look: inout ReconcileContext) {
+  /// Records an event for each served Ingress that is new or changed. Logs every new Ingress,
+  /// including those that it ignores.
+  private mutating func reportChanges(served: [Object<Ingress>], _ context: inout ReconcileContext)
+  {
     var known: [ObjectKey: String] = [:]
-    for ingress in look.all(Ingress.self) {
+    for ingress in context.all(Ingress.self) {
       known[ingress.key] = ingress.metadata.resourceVersion
       if versions[ingress.key] == ingress.metadata.resourceVersion { continue }
       let isNew = versions[ingress.key] == nil
       let name = ingress.spec.ingressClassName
-      if own.contains(where: { $0.key == ingress.key }) {
-        look.event(ingress, "Sync", "Scheduled for sync")
+      if served.contains(where: { $0.key == ingress.key }) {
+        context.event(ingress, "Sync", "Scheduled for sync")
         if isNew {
-          look.log(
+          context.log(
             "\"Found valid IngressClass\" ingress=\"\(ingress.key.text)\" ingressclass=\"\(name ?? "nginx")\""
           )
         }
@@ -66,7 +69,7 @@ struct IngressController: ControllerProgram {
         let problem =
           name.map { "no object matching key \"\($0)\" in local store" }
           ?? "ingress does not contain a valid IngressClass"
-        look.log(
+        context.log(
           "\"Ignoring ingress because of error while validating ingress class\" ingress=\"\(ingress.key.text)\" error=\(quoted(problem))"
         )
       }
@@ -74,31 +77,32 @@ struct IngressController: ControllerProgram {
     versions = known
   }
 
-  /// Where the controller is reached: at the addresses of the Service that it is told to publish, else on the nodes of
-  /// its pods.
-  private func addresses(_ look: ReconcileContext) -> [Value] {
-    if let name = look.home.option("publish-service") {
+  /// The addresses to publish: those of the `--publish-service` Service, or else those of the nodes
+  /// that run the controller's pods.
+  private func addresses(_ context: ReconcileContext) -> [Value] {
+    if let name = context.home.option("publish-service") {
       let parts = name.split(separator: "/").map(String.init)
       let key = ObjectKey(parts.first ?? "", parts.last ?? "")
-      guard let service = look.cache.get(Service.self, key) else { return [] }
+      guard let service = context.cache.get(Service.self, key) else { return [] }
       let external: [Value] = service.spec.externalIPs.map { ["ip": .string($0)] }
       if service.spec.type == "NodePort", !external.isEmpty { return external }
       guard service.spec.type == "LoadBalancer" else {
         return [["ip": .string(service.spec.clusterIP)]]
       }
-      let balanced: [Value] = (service.status.loadBalancer["ingress"]?.array ?? []).compactMap {
-        item in
-        let address = item["ip"].map { ("ip", $0) } ?? item["hostname"].map { ("hostname", $0) }
-        return address.map { .object([$0.0: $0.1]) }
-      }
-      return balanced + external.filter { !balanced.contains($0) }
+      let balancerAddresses: [Value] = (service.status.loadBalancer["ingress"]?.array ?? [])
+        .compactMap {
+          item in
+          let address = item["ip"].map { ("ip", $0) } ?? item["hostname"].map { ("hostname", $0) }
+          return address.map { .object([$0.0: $0.1]) }
+        }
+      return balancerAddresses + external.filter { !balancerAddresses.contains($0) }
     }
-    let labels = look.home.pod.metadata.labels
-    let nodes = look.all(Pod.self, in: look.home.pod.namespace).filter { pod in
+    let labels = context.home.pod.metadata.labels
+    let nodes = context.all(Pod.self, in: context.home.pod.namespace).filter { pod in
       pod.isReady && labels.allSatisfy { pod.metadata.labels[$0.key] == $0.value }
     }.map(\.spec.nodeName)
     let addresses = nodes.compactMap { name -> String? in
-      let all = look.cache.get(Node.self, ObjectKey("", name))?.status.addresses ?? []
+      let all = context.cache.get(Node.self, ObjectKey("", name))?.status.addresses ?? []
       return ["ExternalIP", "InternalIP"].lazy
         .compactMap { type in all.first { $0.type == type }?.address }.first
     }

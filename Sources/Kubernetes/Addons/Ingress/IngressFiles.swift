@@ -5,7 +5,8 @@ import Store
 import TLS
 import Tree
 
-/// The files of an ingress controller that follow from the cluster's objects: its configuration and the certificates.
+/// A file layer for the ingress-nginx container. It generates nginx.conf, certificates and password
+/// files from the cluster's objects on demand.
 package struct IngressFiles: FileLayer {
   static let folder = "/etc/ingress-controller/ssl"
   static let fake = folder + "/default-fake-certificate.pem"

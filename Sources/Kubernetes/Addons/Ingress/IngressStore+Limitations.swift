@@ -3,7 +3,8 @@ import Resources
 import Store
 import Tree
 
-// Notes about the Ingresses and the ConfigMap of a running ingress-nginx, and about Gateway API objects.
+// Notes about the Ingresses and the ConfigMap of a running ingress-nginx, and about Gateway API
+// objects.
 extension IngressStore {
   package func limitations(of change: Change) -> [Limitation] {
     let found: [Limitation?]
@@ -11,10 +12,10 @@ extension IngressStore {
       found = map.body.data.map { IngressLimitations.settings[$0.key] }
     } else if let ingress = change.new as? Object<Ingress>, let controller = serving(ingress) {
       let old = change.old as? Object<Ingress>
-      // Updates of the status do not pass the webhook.
-      let isAdmitted =
+      // Status updates bypass the webhook.
+      let skipsWebhook =
         old?.spec == ingress.spec && old?.metadata.annotations == ingress.metadata.annotations
-      let rejection = isAdmitted ? nil : controller.webhookRejection(of: ingress)
+      let rejection = skipsWebhook ? nil : controller.webhookRejection(of: ingress)
       found =
         [rejection.map { IngressLimitations.webhook(rejecting: ingress.key.text, $0) }]
         + annotationLimitations(of: ingress)
@@ -45,11 +46,13 @@ extension IngressStore {
   /// The error with which the validating webhook would deny an Ingress (`CheckIngress`).
   private func webhookRejection(of ingress: Object<Ingress>) -> String? {
     guard let home else { return nil }
-    // The static manifests stand for ones with a webhook. The chart has a value for it.
+    // Treat an installation from static manifests as having the webhook. With the Helm chart, it is
+    // optional.
     if home.pod.metadata.labels["helm.sh/chart"] != nil, home.option("validating-webhook") == nil {
       return nil
     }
     let tag: String = ImageName(home.pod.spec.containers.first?.image ?? "").tag
+    // The defaults below became stricter in v1.9 and v1.12. An unknown tag counts as the latest.
     let minor: Int = tag.split(separator: ".").dropFirst().first.flatMap { Int($0) } ?? .max
     let settings = self.settings
     let paths = ingress.spec.rules.flatMap { $0.http?.paths ?? [] }

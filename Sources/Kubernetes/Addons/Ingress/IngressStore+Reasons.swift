@@ -2,7 +2,7 @@ import Messages
 import Resources
 import Store
 
-// What ingress-nginx makes of an Ingress, and why it ignores one.
+// Explains for `why` how ingress-nginx interprets an Ingress, and why it ignores one.
 extension IngressStore {
   package func rules(of ingress: Object<Ingress>) -> [ProxyRule] {
     var rules: [ProxyRule] = []
@@ -42,14 +42,15 @@ extension IngressStore {
         .init(ingress), .missing(.program("ingress-nginx")), text, fix: fix, evidence: listing)
     }
     if serving(ingress) != nil { return nil }
-    let old: String? = ingress.metadata.annotations["kubernetes.io/ingress.class"]
-    let name: String = ingress.spec.ingressClassName ?? old ?? "<none>"
+    let legacyClass: String? = ingress.metadata.annotations["kubernetes.io/ingress.class"]
+    let name: String = ingress.spec.ingressClassName ?? legacyClass ?? "<none>"
     let manifest: Evidence = .yaml(
       ingress,
       shows: (ingress.spec.ingressClassName == nil ? "ingress.class: " : "ingressClassName: ")
         + name)
     let shown: Evidence =
-      ingress.spec.ingressClassName ?? old == nil ? manifest.lacking("ingressClassName:") : manifest
+      (ingress.spec.ingressClassName ?? legacyClass) == nil
+      ? manifest.lacking("ingressClassName:") : manifest
     return Reason(
       .init(ingress),
       .mismatch(.field("spec.ingressClassName"), wanted: name, found: classes.first),
@@ -83,8 +84,9 @@ extension IngressStore {
 
   /// Why a host gets the controller's default certificate instead of the one in a Secret.
   package func certificateReason(for host: String, _ ingress: Object<Ingress>) -> Reason? {
-    guard host != "", let own = certificate(for: host, ingress), own.path == IngressFiles.fake,
-      let name = own.secret ?? ingress.spec.tls.first?.secretName, !name.isEmpty
+    guard host != "", let served = certificate(for: host, ingress),
+      served.path == IngressFiles.fake,
+      let name = served.secret ?? ingress.spec.tls.first?.secretName, !name.isEmpty
     else { return nil }
     let key = ObjectKey(ingress.namespace, name)
     let rule = "tls.secretName"
@@ -93,7 +95,8 @@ extension IngressStore {
     guard table[key] != nil else {
       return .missing(Secret.resource, key, among: table, for: title, .init(ingress), field: rule)
     }
-    let hosts: String = (own.secret == nil ? ingress.spec.tls.flatMap(\.hosts) : own.hosts).brief
+    let hosts: String = (served.secret == nil ? ingress.spec.tls.flatMap(\.hosts) : served.hosts)
+      .brief
     return Reason(
       .init(ingress), .mismatch(.field("spec.tls"), wanted: host, found: hosts),
       Text(

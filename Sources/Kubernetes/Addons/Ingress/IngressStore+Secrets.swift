@@ -4,17 +4,17 @@ import TLS
 import Tree
 
 extension Object where K == Secret {
-  /// A member of its data, decoded; empty where it has none of that name.
+  /// The decoded value of a data key; empty if the key is missing.
   fileprivate func text(_ name: String) -> String {
     let bytes = body.data[name].flatMap { Base64.decoded($0) } ?? []
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Certificate and key in one file, as controllers give them to nginx.
+  /// The certificate and key as one PEM file for nginx.
   var keyPairText: String { text("tls.crt") + "\n" + text("tls.key") }
 }
 
-/// The certificate that a controller shows for a host, and what it logs about it.
+/// The certificate that the controller serves for a host, with the warnings that it logs.
 package struct IngressCertificate: Hashable, Sendable {
   package var path = IngressFiles.fake
   package var warnings: [String] = []
@@ -22,7 +22,8 @@ package struct IngressCertificate: Hashable, Sendable {
   var secret: String?, hosts: [String] = []
 }
 
-// Which certificate a host gets (`getBackendServers` and `extractTLSSecretName` of ingress-nginx).
+// Reads passwords and certificates from Secrets. The choice of a host's certificate follows
+// `getBackendServers` and `extractTLSSecretName` in ingress-nginx.
 extension IngressStore {
   /// The htpasswd file for an Ingress; nil if its Secret is missing or lacks the key `auth`.
   func passwords(for annotations: IngressAnnotations) -> String? {
@@ -35,19 +36,20 @@ extension IngressStore {
     return secret.body.data["auth"] == nil ? nil : secret.text("auth")
   }
 
-  /// Nil where the Ingress speaks of no TLS.
+  /// The certificate for a host, which is the default one if no usable Secret matches. Nil if the
+  /// Ingress has no TLS section.
   func certificate(
     for host: String, _ ingress: Object<Ingress>
   ) -> IngressCertificate? {
     let entries = ingress.spec.tls
     if entries.isEmpty { return nil }
     let named = entries.first { $0.hosts.contains { $0.lowercased() == host.lowercased() } }
-    // Where no entry names the host, a certificate that fits it does.
+    // If no entry lists the host, use one whose certificate matches it.
     let entry =
       named
       ?? entries.first { entry in
         let found = try? keyPair(ObjectKey(ingress.namespace, entry.secretName))
-        return found?.certificates.first?.fitsAlternative(host) ?? false
+        return found?.certificates.first?.hasMatchingSAN(host) ?? false
       }
     var result = IngressCertificate()
     guard let secret = entry?.secretName, !secret.isEmpty else { return result }
@@ -56,8 +58,8 @@ extension IngressStore {
     result.secret = secret
     do throws(IngressSecretProblem) {
       guard let certificate = try keyPair(key).certificates.first else { return result }
-      if !certificate.fitsAlternative(host) {
-        let reason = certificate.misfit(host)
+      if !certificate.hasMatchingSAN(host) {
+        let reason = certificate.hostnameError(host)
         result.hosts = certificate.dnsNames + [certificate.subject.commonName].compactMap { $0 }
         result.warnings.append(
           "Unexpected error validating SSL certificate \"\(name)\" for server \"\(host)\": \(reason)"
@@ -84,7 +86,7 @@ extension IngressStore {
     return result
   }
 
-  /// Why a Secret holds no certificate that the controller can use; without a text where there is no such Secret.
+  /// Why a Secret has no usable certificate. `text` is empty if the Secret does not exist.
   private struct IngressSecretProblem: Error {
     var text = ""
   }
@@ -108,8 +110,8 @@ extension IngressStore {
 }
 
 extension Certificate {
-  /// True where one of its alternative names is the host's: to Go the common name is none.
-  fileprivate func fitsAlternative(_ host: String) -> Bool {
+  /// True if a subject alternative name matches the host. Go ignores the common name.
+  fileprivate func hasMatchingSAN(_ host: String) -> Bool {
     if case .alternative = match(host: host) { true } else { false }
   }
 
@@ -117,8 +119,8 @@ extension Certificate {
     alternativeNames.compactMap { if case .dns(let text) = $0 { text } else { nil } }
   }
 
-  /// Why it is not for a host, in Go's words.
-  fileprivate func misfit(_ host: String) -> String {
+  /// Go's error message for a certificate that does not match a host.
+  fileprivate func hostnameError(_ host: String) -> String {
     let names: [String] = dnsNames
     if names.isEmpty, alternativeNames.isEmpty, subject.commonName != nil {
       return "x509: certificate relies on legacy Common Name field, use SANs instead"

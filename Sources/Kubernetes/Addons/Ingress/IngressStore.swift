@@ -2,9 +2,10 @@ import Resources
 import Store
 import Tree
 
-/// The objects that ingress-nginx reads, and the configuration that follows from them.
+/// A view of the objects that ingress-nginx reads, from which its configuration is generated. It
+/// reads the store directly rather than a watch cache.
 package struct IngressStore: Sendable {
-  /// The name by which an IngressClass chooses ingress-nginx.
+  /// The `spec.controller` value with which an IngressClass selects ingress-nginx.
   package static let controllerClass: String = "k8s.io/ingress-nginx"
 
   package let store: Store
@@ -15,10 +16,11 @@ package struct IngressStore: Sendable {
     self.controllers = controllers
   }
 
-  /// The view of the controller in one container, since several installations can serve different classes.
+  /// The view of the controller in one container, since several installations can serve different
+  /// classes.
   package func narrowed(to place: ProcessContext.Place) -> IngressStore {
-    let own: [PodController] = controllers.filter { $0.home.place == place }
-    return own.isEmpty ? self : IngressStore(store: store, controllers: own)
+    let matching: [PodController] = controllers.filter { $0.home.place == place }
+    return matching.isEmpty ? self : IngressStore(store: store, controllers: matching)
   }
 
   /// The view of the last controller that serves an Ingress; nil if none does.
@@ -40,7 +42,7 @@ package struct IngressStore: Sendable {
     controllers.last { $0.home.arguments.first?.hasSuffix(IngressController.name) == true }?.home
   }
 
-  /// The ConfigMap that the controller is told to read; nil while no controller runs.
+  /// The ConfigMap in the controller's `--configmap` flag; nil if no controller is running.
   var settingsKey: ObjectKey? {
     home.map {
       ObjectKey($0.pod.namespace, String($0.option("configmap")?.split(separator: "/").last ?? ""))
@@ -58,15 +60,15 @@ package struct IngressStore: Sendable {
     return store.tables[Catalog.index(of: Ingress.self)].sorted()
       .compactMap { $0 as? Object<Ingress> }
       .filter { IngressConfiguration.selects($0, classes: classes, for: home) }
-      .enumerated().sorted { one, other in
-        let left = one.element.metadata.creationTimestamp
-        let right = other.element.metadata.creationTimestamp
+      .enumerated().sorted { first, second in
+        let left = first.element.metadata.creationTimestamp
+        let right = second.element.metadata.creationTimestamp
         if let left, let right, left != right { return left < right }
-        return one.offset < other.offset
+        return first.offset < second.offset
       }.map(\.element)
   }
 
-  /// The configuration of a controller as the objects are now; the moment that it takes to notice them is left out.
+  /// The nginx.conf for the current objects. The real controller's reload delay is not simulated.
   func configuration() -> String {
     IngressConfiguration(
       servedIngresses, settings: settings,
@@ -76,14 +78,15 @@ package struct IngressStore: Sendable {
     ).text
   }
 
-  /// The addresses of a Service's pods that are ready, which the controller asks without the Service.
+  /// Resolves a backend to its ready pods' addresses, because nginx bypasses the Service's cluster
+  /// IP.
   private func backend(
-    _ wanted: IngressService, _ namespace: String
+    _ reference: IngressService, _ namespace: String
   ) -> IngressConfiguration.Backend {
-    let port: String = wanted.portText
-    let name: String = wanted.upstream(in: namespace)
-    let service = store.get(Service.self, ObjectKey(namespace, wanted.name))
-    if let service, service.spec.type == "ExternalName", wanted.port.name.isEmpty {
+    let port: String = reference.portText
+    let name: String = reference.upstream(in: namespace)
+    let service = store.get(Service.self, ObjectKey(namespace, reference.name))
+    if let service, service.spec.type == "ExternalName", reference.port.name.isEmpty {
       return IngressConfiguration.Backend(
         name: name, addresses: ["\(service.spec.externalName):\(port)"])
     }
@@ -95,7 +98,7 @@ package struct IngressStore: Sendable {
 }
 
 extension Object<Service> {
-  /// ingress-nginx also accepts a port's targetPort.
+  /// Finds a port by number or name. ingress-nginx also accepts the `targetPort`.
   package func nginxPort(_ text: String) -> ServicePort? {
     spec.ports.first { ["\($0.port)", $0.targetPort?.text, $0.name].contains(text) }
   }

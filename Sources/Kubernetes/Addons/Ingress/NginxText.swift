@@ -1,4 +1,4 @@
-/// The text of an nginx configuration, as controllers write it.
+/// Builds an indented nginx configuration.
 struct NginxText: Sendable {
   private(set) var text = ""
   private var depth = 0
@@ -18,7 +18,7 @@ struct NginxText: Sendable {
     line("}")
   }
 
-  /// A group of backends, each with address and port.
+  /// Writes an `upstream` block. Each address has the form `HOST:PORT`.
   mutating func upstream(_ name: String, _ addresses: [String], options: [String] = []) {
     block("upstream " + name) { text in
       for option in options { text.line(option + ";") }

@@ -2,22 +2,32 @@ import Messages
 import Resources
 import Servers
 
-/// One host and path of an Ingress or an HTTPRoute, with the Service behind it.
+/// One host and path of an Ingress or a Gateway API route, with its backend Service. `why` uses it
+/// to explain both kinds of proxy in the same way.
 package struct ProxyRule {
-  /// `host` is empty for any host, and `upstream` is the backend's name in nginx's configuration.
-  package let owner: any Record, host: String, path: String, isExact: Bool
-  package let service: ObjectKey, port: String, upstream: String
-  /// Where the host and the path are in the owner.
+  /// The Ingress or route.
+  package let owner: any Record
+  /// Empty for any host.
+  package let host: String
+  package let path: String
+  package let isExact: Bool
+  package let service: ObjectKey
+  package let port: String
+  /// The backend's name in nginx's configuration.
+  package let upstream: String
+  /// The paths of the owner's fields that hold the host and the path.
   package let hostField: String, pathField: String
   package var isDefaultBackend: Bool = false
-  /// A route's share for this backend, and the number of methods, headers and parameters that it requires.
-  package var weight: Int64 = 1, conditions: Int = 0
+  /// The backend's weight in a route's traffic split.
+  package var weight: Int64 = 1
+  /// The number of method, header and query conditions that a request must meet.
+  package var conditions: Int = 0
   /// The ports of the listeners that a route names; nil for an Ingress.
   package var listenerPorts: [Int64]?
   /// A route's redirect has no Service, so the name in `service` is empty.
   package var isRedirect: Bool = false
 
-  /// The path up to the first character of a regular expression.
+  /// The path up to its first regular expression metacharacter.
   package var stem: Substring { path.prefix { !"(*[$".contains($0) } }
 
   package var title: String {
@@ -36,7 +46,8 @@ package struct ProxyRule {
     ["", name, "*" + name.drop { $0 != "." }].contains(host)
   }
 
-  /// Of the rules for a request's host, the one whose path is closest. A named host comes first.
+  /// Among the rules for a request's host, the one whose path is closest. A more specific host
+  /// takes precedence.
   package static func nearest(to request: ProxyDecision, among rules: [ProxyRule]) -> ProxyRule? {
     func rank(_ rule: ProxyRule) -> (Int, Int, Int) {
       (rule.host.count, zip(rule.stem, request.path).prefix { $0 == $1 }.count, -rule.stem.count)
@@ -44,7 +55,7 @@ package struct ProxyRule {
     return rules.filter { $0.covers(host: request.host) }.max { rank($0) < rank($1) }
   }
 
-  /// The field in which a request that matched no rule differs from the nearest one.
+  /// Explains how a request that matched no rule differs from the closest one.
   package static func miss(of request: ProxyDecision, among rules: [ProxyRule]) -> Reason? {
     let host: String = request.host
     let path: String = request.path
@@ -72,18 +83,17 @@ package struct ProxyRule {
     } else if rule.isExact, path.hasPrefix(rule.path) {
       fix = Text("Match by Prefix instead of Exact", "把匹配类型从 Exact 改为 Prefix")
     }
-    let own = rule.path + (rule.isExact ? " (pathType Exact)" : "")
+    let rulePath = rule.path + (rule.isExact ? " (pathType Exact)" : "")
     let title = rule.owner.title
+    let typeField: String = rule.owner is Object<Ingress> ? "pathType" : "type"
+    let evidence: Evidence =
+      rule.isExact
+      ? .yaml(rule.owner, shows: typeField + ": Exact") : .describe(rule.owner, shows: rule.path)
     return Reason(
       .init(rule.owner), .mismatch(.field(rule.pathField), wanted: rule.path, found: path),
       Text(
-        "No rule matches the request for \(path); the nearest, in \(title), is for \(own)",
-        "没有规则匹配对 \(path) 的请求；最接近的规则（\(title)）针对的是 \(own)"), fix: fix,
-      evidence: [
-        rule.isExact
-          ? .yaml(
-            rule.owner, shows: (rule.owner is Object<Ingress> ? "pathType" : "type") + ": Exact")
-          : .describe(rule.owner, shows: rule.path)
-      ])
+        "No rule matches the request for \(path); the nearest, in \(title), is for \(rulePath)",
+        "没有规则匹配对 \(path) 的请求；最接近的规则（\(title)）针对的是 \(rulePath)"), fix: fix,
+      evidence: [evidence])
   }
 }

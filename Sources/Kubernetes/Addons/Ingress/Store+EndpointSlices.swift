@@ -2,7 +2,7 @@ import Resources
 import Store
 
 extension Store {
-  /// The slices of a Service, in order.
+  /// A Service's EndpointSlices, sorted by name.
   package func slices(of service: Object<Service>) -> [Object<EndpointSlice>] {
     tables[Catalog.endpointSlices].sorted(namespace: service.namespace) {
       $0.metadata.labels[EndpointSlice.serviceLabel] == service.name

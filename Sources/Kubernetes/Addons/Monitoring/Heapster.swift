@@ -15,13 +15,13 @@ package struct Heapster: ControllerProgram {
 
   package func isConcerned(by record: any Record) -> Bool { due == nil }
 
-  package mutating func reconcile(_ look: inout ReconcileContext) {
+  package mutating func reconcile(_ context: inout ReconcileContext) {
     if let due {
-      guard look.now >= due else { return }
-      look.collect(HeapsterScrape(nodes: look.all(Node.self).map(\.name), options: options))
+      guard context.now >= due else { return }
+      context.collect(HeapsterScrape(nodes: context.all(Node.self).map(\.name), options: options))
     }
-    due = look.now + options.resolution
-    look.again(after: options.resolution)
+    due = context.now + options.resolution
+    context.again(after: options.resolution)
   }
 }
 
@@ -32,7 +32,8 @@ package struct HeapsterScrape: Sendable {
 }
 
 extension Heapster {
-  /// Reads each kubelet's summary as a user, and returns Heapster's log lines.
+  /// Reads each kubelet's statistics with the permissions of `user`, and returns Heapster's log
+  /// lines.
   package static func collect(
     _ scrape: HeapsterScrape, as user: User, _ env: some MonitoringEnvironment
   )
@@ -94,7 +95,8 @@ extension Heapster {
     return options.usesSummaryAPI ? nil : "\"https://\(target)/stats/container/\" not found"
   }
 
-  /// The usage at each level under Heapster's keys, sorted. The cluster's is the sum of its namespaces.
+  /// The usage of the cluster and of each node, namespace, pod and container, sorted by Heapster's
+  /// keys. The cluster's usage is the sum of its namespaces.
   private static func metricSets(of nodes: [NodeStatistics]) -> [(String, CgroupUsage)] {
     var sets: [String: CgroupUsage] = [:]
     for node in nodes {

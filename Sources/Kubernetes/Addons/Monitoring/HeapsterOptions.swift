@@ -6,6 +6,7 @@ import Tree
 /// Heapster's command line (metrics/options/options.go and docs/source-configuration.md).
 package struct HeapsterOptions: Sendable {
   private(set) var resolution: Milliseconds = .seconds(60)
+  /// True if `--sink=log` is set.
   private(set) var logs: Bool = false
   package private(set) var limitations: [Limitation] = []
   private var source: String = ""
@@ -13,12 +14,12 @@ package struct HeapsterOptions: Sendable {
   package init(_ arguments: [String]) {
     let table = MonitoringLimitations.heapster
     var notes: [Limitation?] = []
-    var words = arguments.dropFirst()
-    while let word = words.popFirst() {
-      let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
+    var remaining = arguments.dropFirst()
+    while let argument = remaining.popFirst() {
+      let parts = argument.split(separator: "=", maxSplits: 1).map(String.init)
       let name = (parts.first ?? "").replacing("metric-resolution", with: "metric_resolution")
-      let hasSeparateValue = parts.count == 1 && words.first?.hasPrefix("-") == false
-      let value = (hasSeparateValue ? words.popFirst() : parts.dropFirst().first) ?? ""
+      let hasSeparateValue = parts.count == 1 && remaining.first?.hasPrefix("-") == false
+      let value = (hasSeparateValue ? remaining.popFirst() : parts.dropFirst().first) ?? ""
       let period = (try? GoDuration(parsing: value))?.nanoseconds ?? 0
       switch name {
       case "--source": source = value
@@ -27,7 +28,7 @@ package struct HeapsterOptions: Sendable {
       // Heapster refuses periods below five seconds.
       case "--metric_resolution" where period >= 5_000_000_000:
         resolution = Milliseconds(period / 1_000_000)
-      default: notes.append(table["other flags", shownAs: word])
+      default: notes.append(table["other flags", shownAs: argument])
       }
     }
     if !logs, notes.isEmpty { notes.append(table["model API"]) }

@@ -6,12 +6,14 @@ import Simulation
 import Store
 import Tree
 
-/// metrics-server at work: where it runs, and when it last asked the kubelets.
+/// The containers that run metrics-server, and the state of its last scrape.
 package struct MetricsServerState: Sendable {
-  /// Two during a rollout.
+  /// The running containers. There are two during a rollout.
   package var places: [ProcessContext.Place]
+  /// The time of the last scrape.
   package var last: Instant
-  /// The newest revision of the store at that time: what was written since has kept the control plane busy.
+  /// The store's revision at the last scrape. The writes since then count toward the control
+  /// plane's CPU usage.
   package var revision: Int64
 
   package init(places: [ProcessContext.Place], last: Instant, revision: Int64) {
@@ -26,17 +28,18 @@ package protocol MonitoringEnvironment: UsageEnvironment {
   /// True on kubeadm clusters, where each kubelet signs its own serving certificate.
   var hasSelfSignedKubelets: Bool { get }
 
+  /// The error for a connection to a node's kubelet; nil if it is reachable.
   func kubeletProblem(of node: String) -> String?
 }
 
-/// The measurements of metrics-server.
+/// Simulates metrics-server's scrapes of the kubelets.
 package enum MetricsScraper {
-  /// How often it asks (`--metric-resolution`).
+  /// The scrape interval in microseconds (`--metric-resolution`).
   package static let resolution: Int64 = 15_000_000
-  /// A container that has not run for so long has no figures yet.
-  private static let youngest: Milliseconds = .seconds(10)
+  /// A pod has no metrics until each of its running containers is this old.
+  private static let minContainerAge: Milliseconds = .seconds(10)
 
-  /// Scrapes every kubelet from the metrics-servers at the places.
+  /// Scrapes every kubelet from the metrics-server containers in `places`.
   ///
   /// - Parameters:
   ///   - span: The microseconds since the last scrape.
@@ -58,7 +61,8 @@ package enum MetricsScraper {
     return (nodes, pods)
   }
 
-  /// The nodes whose kubelets answer one metrics-server; it logs the others.
+  /// Returns the nodes that one metrics-server can scrape, and logs an error for each of the
+  /// others.
   private static func scrape(
     from place: ProcessContext.Place, _ env: inout some MonitoringEnvironment
   ) -> [String] {
@@ -84,7 +88,7 @@ package enum MetricsScraper {
     return reached
   }
 
-  /// Why the kubelets reject the ServiceAccount of a metrics-server; nil where they accept it.
+  /// Why the kubelets reject a metrics-server's ServiceAccount; nil if they accept it.
   private static func refusal(
     of place: ProcessContext.Place, _ env: some MonitoringEnvironment
   ) -> String? {
@@ -99,7 +103,7 @@ package enum MetricsScraper {
       ? nil : "request failed, status: \"403 Forbidden\""
   }
 
-  /// Why a kubelet gives no figures; nil where it does.
+  /// The connection or TLS error for a kubelet; nil if there is none.
   private static func scrapeProblem(
     of node: String, _ server: MetricsServer, _ env: some MonitoringEnvironment
   ) -> String? {
@@ -138,7 +142,7 @@ package enum MetricsScraper {
     for worker in env.kubelets[node]?.workers.values ?? [] where !worker.pod.metadata.isBeingDeleted
     {
       let running = worker.containers.filter(\.isRunning)
-      let isYoung = running.contains { ($0.startedAt ?? env.now) + Self.youngest > env.now }
+      let isYoung = running.contains { ($0.startedAt ?? env.now) + Self.minContainerAge > env.now }
       guard !running.isEmpty, !isYoung else { continue }
       var body = PodMetrics()
       body.timestamp = Time(env.now)
@@ -148,7 +152,7 @@ package enum MetricsScraper {
           node: node, pod: worker.uid, name: container.name)
         var metrics = ContainerMetrics()
         metrics.name = container.name
-        let use = use(of: place, span: span, writes: writes, &env)
+        let use = usage(of: place, span: span, writes: writes, &env)
         metrics.usage = quantities(use.cpu, use.memory)
         body.containers.append(metrics)
       }
@@ -180,19 +184,26 @@ package enum MetricsScraper {
     return Object(metadata, body)
   }
 
-  /// The use of a container over a span: billionths of a processor, and bytes.
-  private static func use(
+  /// A container's average CPU usage over `span` microseconds, in nanocores, and its memory in
+  /// bytes.
+  private static func usage(
     of place: ProcessContext.Place, span: Int64, writes: Int64,
     _ env: inout some MonitoringEnvironment
   ) -> (cpu: Int64, memory: Int64) {
-    let worked = (env.runtime.cpuShares[place]?.news() ?? 0) *| 1_000_000 / span
-    // Each write costs the store half a millisecond and the API server one.
+    let microcores = (env.runtime.cpuShares[place]?.news() ?? 0) *| 1_000_000 / span
+    // The CPU time of one write to the store, in microseconds.
     let program: String = env.runtimeContainer(at: place)?.words.first ?? ""
     let name = FilePath.split(program).name
-    let cost: Int64 = name == "etcd" ? 500 : name == "kube-apiserver" ? 1_000 : 0
-    let writing = writes * cost * 1_000 * 1_000_000 / span
+    let cost: Int64 =
+      switch name {
+      case "etcd": 500
+      case "kube-apiserver": 1_000
+      default: 0
+      }
+    let writeNanocores = writes * cost * 1_000 * 1_000_000 / span
     return ResourceUsage.containerUsage(
-      at: place, running: program, serving: min(worked, 1_000_000_000) * 1_000 + writing, env)
+      at: place, running: program, serving: min(microcores, 1_000_000_000) * 1_000 + writeNanocores,
+      env)
   }
 
   private static func quantities(_ cpu: Int64, _ memory: Int64) -> NamedValues<Quantity> {

@@ -1,21 +1,24 @@
 import Resources
 import Simulation
 
-/// A controller that runs in a pod, such as the one of NGINX Gateway Fabric: which kinds it watches, and what it makes of
-/// them. A new one is a type like this and a case of `AddonCommand`.
+/// The logic of a controller that runs in a pod, such as NGINX Gateway Fabric. `PodController` runs
+/// it. To add one, write a conforming type and add a case to `AddonCommand` and
+/// `PodController.program`.
 package protocol ControllerProgram: Sendable {
-  /// The kinds that it watches, each by its plural and group: `gateways.gateway.networking.k8s.io`.
+  /// The resources to watch, each as its plural and group, such as
+  /// `gateways.gateway.networking.k8s.io`.
   static var watched: [String] { get }
-  /// The name under which it leaves events and changes objects.
+  /// The source of its events and the field manager of its writes.
   static var name: String { get }
 
   init(_ home: ControllerContainer)
 
-  /// True when a change of this object triggers a reconcile; other changes are seen by the next one.
+  /// True when a change of this object triggers a reconcile; other changes are seen by the next
+  /// one.
   func isConcerned(by record: any Record) -> Bool
 
   /// Examines the cached objects and requests the actions that are needed.
-  mutating func reconcile(_ look: inout ReconcileContext)
+  mutating func reconcile(_ context: inout ReconcileContext)
 }
 
 extension ControllerProgram {
@@ -31,11 +34,11 @@ extension ControllerProgram {
   }
 }
 
-/// The container of a controller, and as whom it speaks to the API server.
+/// The container in which a controller runs. Its pod's ServiceAccount is the controller's identity.
 package struct ControllerContainer: Sendable {
   package let place: ProcessContext.Place
   package let pod: Object<Pod>
-  /// The words of its command line.
+  /// The command line, including the program's name.
   package let arguments: [String]
 
   package init(place: ProcessContext.Place, pod: Object<Pod>, arguments: [String]) {
@@ -46,7 +49,7 @@ package struct ControllerContainer: Sendable {
 
   package var user: User { User(serviceAccount: pod.spec.serviceAccountName, in: pod.namespace) }
 
-  /// The value of a flag: `nginx` of `--gatewayclass=nginx`.
+  /// The value of a flag in the form `--NAME=VALUE`.
   func option(_ name: String) -> String? {
     let prefix = "--\(name)="
     return arguments.first { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }

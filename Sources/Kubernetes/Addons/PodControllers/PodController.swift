@@ -3,12 +3,16 @@ import Resources
 import Simulation
 import Store
 
-/// A controller at work in its pod: what it has seen of the cluster, and what it waits for.
+/// Runs a `ControllerProgram` in its pod, with its own watches and cache.
+///
+/// There is no queue of keys: each reconcile covers all objects. A reconcile starts only after the
+/// previous one's requests have been answered, and is retried after a second if any of them failed.
 package struct PodController: Sendable {
-  /// How long it gathers changes before it looks at them.
-  private static let patience = Milliseconds(10)
+  /// How long changes are batched before a reconcile.
+  private static let batchDelay = Milliseconds(10)
 
   package let component: Component
+  /// The container that the controller runs in.
   package let home: ControllerContainer
   private var program: any ControllerProgram
   private let kinds: [String: Int]
@@ -16,17 +20,18 @@ package struct PodController: Sendable {
   private var reflectors: Reflectors
   private var recorder: EventRecorder
   /// True while a reconcile is due.
-  private var isAwaited = false
+  private var isReconcileDue = false
   /// The number of requests from the last reconcile that have no response yet.
   private var outstanding = 0
   private var hasFailed = false
-  /// Tickets up to here belong to whoever ran in the pod before.
+  /// Tickets up to this number belong to an earlier instance in the same pod, whose responses are
+  /// ignored.
   private let firstTicket: Int
-  private var tickets: Int
+  private var lastTicket: Int
 
-  /// The controller behind a command line; nil for any other program.
-  package static func program(_ words: [String]) -> (any ControllerProgram.Type)? {
-    switch AddonCommand(words) {
+  /// The controller that a command line starts; nil for any other program.
+  package static func program(_ arguments: [String]) -> (any ControllerProgram.Type)? {
+    switch AddonCommand(arguments) {
     case .gateway: GatewayController.self
     case .ingress: IngressController.self
     case .felix: Felix.self
@@ -36,7 +41,7 @@ package struct PodController: Sendable {
     }
   }
 
-  /// - Parameter kinds: the places of what the program watches.
+  /// - Parameter kinds: the catalog index of each watched resource, by name.
   package init(
     _ type: any ControllerProgram.Type, _ component: Component, _ home: ControllerContainer,
     _ kinds: [String: Int], since event: EventID
@@ -49,7 +54,7 @@ package struct PodController: Sendable {
     reflectors = Reflectors(component, home.user)
     recorder = EventRecorder(component: type.name)
     firstTicket = Int(event.number)
-    tickets = firstTicket
+    lastTicket = firstTicket
   }
 
   package mutating func start(_ effects: inout Effects) {
@@ -58,10 +63,10 @@ package struct PodController: Sendable {
     }
   }
 
-  package mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
-    let old: (any Record)? = cache.apply(notice)
+  package mutating func receive(_ event: WatchEvent, _ effects: inout Effects) {
+    let old: (any Record)? = cache.apply(event)
     let wasConcerned: Bool = old.map { program.isConcerned(by: $0) } ?? false
-    if wasConcerned || program.isConcerned(by: notice.record) { awaitLook(&effects) }
+    if wasConcerned || program.isConcerned(by: event.record) { scheduleReconcile(&effects) }
   }
 
   /// Handles a response; returns the error to log, if any.
@@ -75,7 +80,7 @@ package struct PodController: Sendable {
       return problem
     }
     if ticket.watchedKind != nil, case .list(let list) = response.body {
-      for notice in cache.changes(to: list) { receive(notice, &effects) }
+      for event in cache.changes(to: list) { receive(event, &effects) }
     }
     if reflectors.receive(response, ticket, &effects) { return nil }
     guard ticket.number > firstTicket, outstanding > 0 else { return nil }
@@ -85,45 +90,46 @@ package struct PodController: Sendable {
     if hasFailed {
       hasFailed = false
       effects.wake(component, .reconcile, after: .seconds(1), background: true)
-    } else if isAwaited {
-      effects.wake(component, .reconcile, after: Self.patience)
+    } else if isReconcileDue {
+      effects.wake(component, .reconcile, after: Self.batchDelay)
     }
     return problem
   }
 
-  /// Does what it was woken for; gives back what follows for containers and its own log.
+  /// Handles a timer. After a reconcile, returns its context, so that the caller can apply its log
+  /// lines, files, rules and scrape.
   package mutating func wake(_ wake: TimerReason, _ effects: inout Effects) -> ReconcileContext? {
     switch wake {
     case .reflect(let kind): reflectors.watch(kind, &effects)
     case .watchEnded(let kind): reflectors.watchEnded(kind, &effects)
     case .reconcile:
-      // The last reconcile's requests must be answered first; the reconcile that is due now follows.
-      isAwaited = outstanding > 0
-      if isAwaited { return nil }
-      return look(&effects)
+      // Defer this reconcile until the previous one's requests have been answered.
+      isReconcileDue = outstanding > 0
+      if isReconcileDue { return nil }
+      return reconcile(&effects)
     default: break
     }
     return nil
   }
 
-  private mutating func awaitLook(_ effects: inout Effects) {
-    if isAwaited { return }
-    isAwaited = true
-    if outstanding == 0 { effects.wake(component, .reconcile, after: Self.patience) }
+  private mutating func scheduleReconcile(_ effects: inout Effects) {
+    if isReconcileDue { return }
+    isReconcileDue = true
+    if outstanding == 0 { effects.wake(component, .reconcile, after: Self.batchDelay) }
   }
 
-  private mutating func look(_ effects: inout Effects) -> ReconcileContext {
-    var look = ReconcileContext(home, cache, kinds, type(of: program).name, effects.now)
-    program.reconcile(&look)
-    for draft in look.events { recorder.record(draft, &effects) }
-    outstanding = look.requests.count
-    for request in look.requests {
-      tickets += 1
-      effects.send(request, Ticket(tickets))
+  private mutating func reconcile(_ effects: inout Effects) -> ReconcileContext {
+    var context = ReconcileContext(home, cache, kinds, type(of: program).name, effects.now)
+    program.reconcile(&context)
+    for draft in context.events { recorder.record(draft, &effects) }
+    outstanding = context.requests.count
+    for request in context.requests {
+      lastTicket += 1
+      effects.send(request, Ticket(lastTicket))
     }
-    if let delay = look.delay {
+    if let delay = context.delay {
       effects.wake(component, .reconcile, after: delay, background: true)
     }
-    return look
+    return context
   }
 }

@@ -6,18 +6,21 @@ import Simulation
 import Store
 import Tree
 
-/// One reconcile of a controller that runs in a pod: the state that it sees, and the actions that it requests.
+/// One reconcile of a controller that runs in a pod: the state that it sees, and the actions that
+/// it requests.
 package struct ReconcileContext: Sendable {
+  /// The container that the controller runs in.
   package let home: ControllerContainer
   let cache: ClusterCache
-  /// The places of the kinds that it watches, by their whole names.
+  /// The catalog index of each watched resource, by plural and group.
   let kinds: [String: Int]
   let now: Instant
-  /// The name under which it changes objects.
+  /// The field manager of the controller's writes.
   let manager: String
   private(set) var requests: [Request] = []
   private(set) var events: [EventDraft] = []
   package private(set) var configurations: [ContainerConfiguration] = []
+  /// The lines to append to the container's log.
   package private(set) var lines: [String] = []
   private(set) var delay: Milliseconds?
   package private(set) var rules: PolicyRules?
@@ -42,22 +45,22 @@ package struct ReconcileContext: Sendable {
       .compactMap { $0 as? Object<K> }
   }
 
-  /// All objects of a custom kind, likewise.
+  /// All objects of a watched custom resource, in the same order.
   func all(_ kind: String) -> [CustomObject] {
-    guard let place = kinds[kind] else { return [] }
-    return cache.table(place).sorted().compactMap { $0 as? CustomObject }
+    guard let index = kinds[kind] else { return [] }
+    return cache.table(index).sorted().compactMap { $0 as? CustomObject }
   }
 
-  /// True where this pod writes for all that run the same controller: the oldest one does. The Lease by which they find
-  /// that out is left out.
+  /// True if this pod is the leader among the controller's replicas. The oldest ready pod leads,
+  /// because the real election with a Lease is not simulated.
   var isLeading: Bool {
     let labels = home.pod.metadata.labels
     let names = ["app.kubernetes.io/name", "app.kubernetes.io/instance"]
-    let others = cache.all(Pod.self).filter { pod in
+    let replicas = cache.all(Pod.self).filter { pod in
       pod.namespace == home.pod.namespace && pod.isReady
         && names.allSatisfy { pod.metadata.labels[$0] == labels[$0] }
     }
-    return others.first.map { $0.uid == home.pod.uid } ?? true
+    return replicas.first.map { $0.uid == home.pod.uid } ?? true
   }
 
   // MARK: Actions
@@ -78,7 +81,7 @@ package struct ReconcileContext: Sendable {
     send(request)
   }
 
-  /// Gives an object another status; nothing where it has that already.
+  /// Updates an object's status, unless only its conditions' transition times would change.
   mutating func setStatus(_ record: any Record, to status: Value, _ kind: Int) {
     var tree = record.tree
     if ConditionText.isSame(tree["status"] ?? .null, status) { return }
@@ -97,15 +100,15 @@ package struct ReconcileContext: Sendable {
     events.append(EventDraft(object: object, reason: reason, message: message, isWarning: false))
   }
 
-  /// Gives a container's nginx other files.
+  /// Replaces the configuration files of a container's nginx.
   mutating func configure(_ configuration: ContainerConfiguration) {
     configurations.append(configuration)
   }
 
-  /// Gives its node's packet filter other rules.
+  /// Replaces the network policy rules on the controller's node.
   mutating func enforce(_ rules: PolicyRules) { self.rules = rules }
 
-  /// Reads the statistics of kubelets.
+  /// Requests a scrape of the kubelets' statistics.
   mutating func collect(_ scrape: HeapsterScrape) { self.scrape = scrape }
 
   /// Writes a line to the log of its container.
@@ -117,7 +120,7 @@ package struct ReconcileContext: Sendable {
   }
 }
 
-/// Files for a container's nginx, which reads them anew.
+/// Configuration files to write to a container, whose nginx then reloads them.
 package struct ContainerConfiguration: Hashable, Sendable {
   struct File: Hashable, Sendable {
     let path: String
@@ -137,18 +140,20 @@ package struct ContainerConfiguration: Hashable, Sendable {
   }
 }
 
-/// Conditions as a status holds them.
+/// Compares statuses that contain conditions.
 enum ConditionText {
-  /// True where two statuses differ in nothing but the times of their conditions.
-  static func isSame(_ left: Value, _ right: Value) -> Bool { timeless(left) == timeless(right) }
+  /// True if two statuses are equal apart from `lastTransitionTime`.
+  static func isSame(_ left: Value, _ right: Value) -> Bool {
+    withoutTransitionTimes(left) == withoutTransitionTimes(right)
+  }
 
-  private static func timeless(_ value: Value) -> Value {
+  private static func withoutTransitionTimes(_ value: Value) -> Value {
     switch value {
     case .object(var members):
       members["lastTransitionTime"] = nil
-      for (name, member) in members { members[name] = timeless(member) }
+      for (name, member) in members { members[name] = withoutTransitionTimes(member) }
       return .object(members)
-    case .array(let elements): return .array(elements.map(timeless))
+    case .array(let elements): return .array(elements.map(withoutTransitionTimes))
     default: return value
     }
   }

@@ -2,14 +2,16 @@ import Controllers
 import Resources
 import Tree
 
-/// The course's own operator. For each Website, it keeps a ConfigMap, a Deployment and a Service.
+/// The course's example operator. For each Website, it maintains a ConfigMap, a Deployment and a
+/// Service.
 struct WebsiteOperator: ControllerProgram {
   private static let websites: String = "websites.kubestep.example"
 
   static let name: String = "website-operator"
   static let watched: [String] = [websites, "configmaps", "deployments.apps", "services"]
 
-  /// A Website's objects have its name. Another object with that name blocks it until that one is deleted.
+  /// The keys of all Websites. Changes to any object with such a key trigger a reconcile, even if
+  /// the Website does not own it, because that object blocks the Website's own until it is deleted.
   private var websiteKeys: Set<ObjectKey> = []
 
   init(_ home: ControllerContainer) {}
@@ -18,24 +20,24 @@ struct WebsiteOperator: ControllerProgram {
     record is CustomObject || websiteKeys.contains(record.key)
   }
 
-  mutating func reconcile(_ look: inout ReconcileContext) {
-    guard let kind = look.kinds[Self.websites] else { return }
-    websiteKeys = Set(look.all(Self.websites).map(\.key))
-    for website in look.all(Self.websites) where !website.metadata.isBeingDeleted {
+  mutating func reconcile(_ context: inout ReconcileContext) {
+    guard let kind = context.kinds[Self.websites] else { return }
+    websiteKeys = Set(context.all(Self.websites).map(\.key))
+    for website in context.all(Self.websites) where !website.metadata.isBeingDeleted {
       let objects = WebsiteObjects(website: website)
-      let deployment: Object<Deployment>? = look.cache.get(Deployment.self, website.key)
+      let deployment: Object<Deployment>? = context.cache.get(Deployment.self, website.key)
       ensure(
-        look.cache.get(ConfigMap.self, website.key), is: objects.configMap,
+        context.cache.get(ConfigMap.self, website.key), is: objects.configMap,
         at: ("data", "index.html"),
-        Catalog.configMaps, for: website, &look)
+        Catalog.configMaps, for: website, &context)
       ensure(
         deployment, is: objects.deployment, at: ("spec", "replicas"), Catalog.deployments,
-        for: website, &look)
+        for: website, &context)
       ensure(
-        look.cache.get(Service.self, website.key), is: objects.service, at: ("spec", "selector"),
-        Catalog.services, for: website, &look)
+        context.cache.get(Service.self, website.key), is: objects.service, at: ("spec", "selector"),
+        Catalog.services, for: website, &context)
       let ready: Value? = deployment?.tree[path: ["status", "readyReplicas"]]
-      look.setStatus(website, to: ["readyReplicas": ready ?? 0], kind)
+      context.setStatus(website, to: ["readyReplicas": ready ?? 0], kind)
     }
   }
 
@@ -43,19 +45,19 @@ struct WebsiteOperator: ControllerProgram {
   /// An object that the Website does not own is left alone.
   private func ensure(
     _ found: (any Record)?, is desired: Value, at path: (String, String), _ kind: Int,
-    for website: CustomObject, _ look: inout ReconcileContext
+    for website: CustomObject, _ context: inout ReconcileContext
   ) {
     let subject: String = "\(desired["kind"]?.string ?? "") \(website.namespace)/\(website.name)"
     guard let found else {
-      look.log("Creating " + subject)
-      return look.create(desired, kind)
+      context.log("Creating " + subject)
+      return context.create(desired, kind)
     }
     var tree: Value = found.tree
     guard found.metadata.ownerReferences.contains(where: { $0.uid == website.uid }),
       let value = desired[path.0]?[path.1], tree[path.0]?[path.1] != value
     else { return }
     tree.set(path.0, path.1, to: value)
-    look.log("Updating " + subject)
-    look.update(found, to: tree, kind)
+    context.log("Updating " + subject)
+    context.update(found, to: tree, kind)
   }
 }

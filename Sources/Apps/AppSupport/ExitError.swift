@@ -7,7 +7,7 @@ package struct ExitError: Error {
   /// The message in both languages, without the program's name and the location.
   package var text: Text?
   /// The file and the line that the message names.
-  package var place: (path: String?, line: Int?)
+  package var location: (path: String?, line: Int?)
   /// The path of the field that the message is about; empty if there is none.
   package var field: String = ""
 
@@ -28,7 +28,7 @@ extension ExitError {
     let parts = ["kubestep"] + place + [text[CLIMessages.language]]
     self.init(status: status, message: parts.joined(separator: localized(": ", "：")))
     self.text = text
-    self.place = (path, line)
+    self.location = (path, line)
   }
 
   /// The usage error for a number outside its range.

@@ -7,29 +7,29 @@ import Platform
 package struct AssignmentWindow {
   package let file: AssignmentFile
   /// The learner's schedule and limits, with their accommodations applied.
-  package let own: StudentWindow
+  package let studentWindow: StudentWindow
   package let phase: Schedule.Phase
   /// True on a class server. Elsewhere, a schedule only keeps new attempts from starting.
   package let isEnforced: Bool
   /// When solutions are released, in Unix seconds; nil if they are not withheld now.
-  package var release: Int64?
+  package var solutionsRelease: Int64?
 
   package init(_ file: AssignmentFile, learner: String?, isEnforced: Bool) {
     let now: Int64 = SystemClock.unixTime
     self.file = file
     self.isEnforced = isEnforced
-    own = file.window(for: learner ?? "")
-    phase = own.schedule.phase(at: now)
-    release = file.solutionsRelease(for: learner ?? "").flatMap {
+    studentWindow = file.window(for: learner ?? "")
+    phase = studentWindow.schedule.phase(at: now)
+    solutionsRelease = file.solutionsRelease(for: learner ?? "").flatMap {
       isEnforced && now < $0 ? $0 : nil
     }
   }
 
-  package var schedule: Schedule { own.schedule }
+  package var schedule: Schedule { studentWindow.schedule }
   package var title: Text { file.title ?? Text(file.id, file.id) }
   package var acceptsInput: Bool { !isEnforced || phase == .open }
   /// True while the assignment's lesson or questions must not be available for practice.
-  package var closesPractice: Bool { release != nil || isEnforced && phase == .upcoming }
+  package var closesPractice: Bool { solutionsRelease != nil || isEnforced && phase == .upcoming }
 
   /// Why no attempt can start now, as a clause; nil if one can.
   var refusal: Text? {
@@ -51,9 +51,9 @@ package struct AssignmentWindow {
   }
 
   /// The error for a request that would reveal the assignment's work or its solutions.
-  package var closure: WebError {
+  package var closedError: WebError {
     let times: [Deadline] = [schedule.solutions, schedule.closes, schedule.opens].compactMap(\.self)
-    let end: Int64 = release ?? schedule.opens?.unixSeconds ?? 0
+    let end: Int64 = solutionsRelease ?? schedule.opens?.unixSeconds ?? 0
     let time: String = times.first?.format(end) ?? file.zone.text(end)
     return WebError(
       403, "This is closed until \(time), because it is part of the assignment \(title.english).",

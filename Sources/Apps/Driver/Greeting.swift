@@ -18,7 +18,7 @@ package enum Greeting {
     let stepNumber: Int? = session.hasPassed ? nil : step + 1
     let paragraphs =
       isFirstTime
-      ? welcome(lesson, course.track(session.surroundings.track), course)
+      ? welcome(lesson, course.track(session.sessionSettings.track), course)
       : [Message(welcomeBack(lesson, stepNumber))]
     return paragraphs.map { $0[session.language] }.map { paragraph in
       var span = Span(
@@ -54,7 +54,7 @@ package enum Greeting {
     ]
   }
 
-  package static let recorded = Message(
+  package static let recordingNotice = Message(
     "(Your progress is saved in a local transcript. Type `transcript off` to stop.)",
     "（学习过程和进度会记录在本机；`transcript off` 停止记录。）")
 
@@ -77,12 +77,12 @@ package enum Greeting {
         line(Text("Progress saved. To continue, run:", "本课尚未完成，进度已保存。继续学习请运行："))
         + "  \(command)\n"
     }
-    return text + handIn(path, session.language)
+    return text + transcriptLocation(path, session.language)
   }
 
   /// The message that gives the transcript's path. The path is not wrapped, so that it can be
   /// copied.
-  package static func handIn(_ path: String, _ language: Language) -> String {
+  package static func transcriptLocation(_ path: String, _ language: Language) -> String {
     Text("Transcript:", "记录文件：")[language] + "\n  \(path)\n"
   }
 

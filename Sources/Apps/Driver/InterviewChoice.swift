@@ -63,7 +63,7 @@ package struct InterviewChoice {
   private func round(
     of questions: [InterviewQuestion], in course: Course, _ memory: ReviewSchedule
   ) -> [InterviewQuestion] {
-    let due: Set<String> = Set(memory.due(on: MemoryFile.today))
+    let due: Set<String> = Set(memory.due(on: ReviewFile.today))
     let ordered: [InterviewQuestion] =
       questions.filter { $0.isDue(among: due) } + questions.filter { !$0.isDue(among: due) }
     let namesQuestion: Bool = subjects.contains { name in
@@ -78,7 +78,7 @@ package struct InterviewChoice {
     in classroom: LoadedCourse, _ memory: ReviewSchedule, shuffledBy seed: UInt64?
   ) throws -> [InterviewQuestion] {
     let practice = try classroom.practice(for: "interview")
-    let today = MemoryFile.today
+    let today = ReviewFile.today
     let all = try PracticeFiles.reading { () throws(LessonProblem) in
       try practice.interviewQuestions(seed: seed, memory: memory, today: today)
     }

@@ -19,7 +19,7 @@ extension ProgressFiles {
       guard isLonger || isRestart else { return saved }
       if isLonger {
         recorded.number = best.number
-        recorded.savedPart = (best.path, best.transcript.wholeBytes)
+        recorded.savedPart = (best.path, best.transcript.resumeOffset)
       }
     }
     recorded.isSaved = false
@@ -35,12 +35,12 @@ extension ProgressFiles.Attempt {
     _ = try transcript.replayable()
     self.init(
       path: path, number: number, text: text, transcript: transcript,
-      changed: (try? FileStatus(of: path).modified) ?? 0)
+      modificationTime: (try? FileStatus(of: path).modified) ?? 0)
   }
 
   /// The transcript up to its last complete input.
   var wholeText: String {
-    let text = String(decoding: text.utf8.prefix(transcript.wholeBytes), as: UTF8.self)
+    let text = String(decoding: text.utf8.prefix(transcript.resumeOffset), as: UTF8.self)
     return text.utf8.last == 10 ? text : text + "\n"
   }
 

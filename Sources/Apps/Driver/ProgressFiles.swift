@@ -23,7 +23,7 @@ package struct ProgressFiles {
     package let text: String
     package let transcript: Transcript
     /// The file's modification time, in Unix seconds.
-    let changed: Int
+    let modificationTime: Int
     /// False for a `--record` file that the state folder has no copy of.
     var isSaved: Bool = true
     /// For a `--record` file that continues a saved attempt: the saved file, and the length in
@@ -39,7 +39,7 @@ package struct ProgressFiles {
     /// The state and the score. A pass stays when the lesson gains steps later.
     package var progress: CourseList.Progress {
       let settings =
-        transcript.lines.compactMap(\.record.surroundings).last ?? transcript.start?.surroundings
+        transcript.lines.compactMap(\.record.settings).last ?? transcript.start?.settings
       let parts: [CourseList.Progress] = transcript.parts.map { part in
         // Steps done in another version of the lesson are left out.
         let items: [ScoredItem] = transcript.items(in: part).filter { $0.outcome != .earlier }
@@ -48,7 +48,7 @@ package struct ProgressFiles {
         let lines: ArraySlice<Transcript.Line> = transcript.lines[part.range]
         let hasPassed: Bool =
           lines.contains(where: \.record.isFinished)
-          && (settings?.mark ?? .lesson).isReached(by: points, of: possible)
+          && (settings?.passMark ?? .lesson).isReached(by: points, of: possible)
         let state: CourseList.Progress.State =
           if hasPassed { .passed } else if isComplete { .notPassed } else { .started }
         // Items are scored in thousandths of a point.
@@ -137,7 +137,7 @@ package struct ProgressFiles {
   /// Creates the file for a new attempt, or for another recording of `attempt`. On failure, warns
   /// and returns an in-memory placeholder.
   func newFile(_ lesson: String, attempt: Int? = nil, _ language: Language) -> TranscriptFile {
-    if let problem = Disk.makeFolder(folder) { return lose(problem, language) }
+    if let problem = Disk.makeFolder(folder) { return unavailableFile(problem, language) }
     let number = attempt ?? (names(lesson).map(\.number).max() ?? 0) + 1
     do {
       // Another process may have this name already, or create it concurrently.
@@ -148,12 +148,12 @@ package struct ProgressFiles {
         copy += 1
       }
     } catch {
-      return lose(error.text, language)
+      return unavailableFile(error.text, language)
     }
   }
 
   /// Warns that progress cannot be saved, and returns an in-memory placeholder for the file.
-  func lose(_ reason: Text, _ language: Language) -> TranscriptFile {
+  func unavailableFile(_ reason: Text, _ language: Language) -> TranscriptFile {
     Output.message(
       Text(
         "kubestep: progress cannot be saved in \(folder): \(reason.english). Set XDG_STATE_HOME to use another folder.\n",
@@ -170,7 +170,9 @@ package struct ProgressFiles {
   {
     names(lesson).compactMap { read(folder + "/" + $0, $1, language, isBrief: isBrief) }
       .filter { !$0.isUntouched }
-      .sorted { $0.extent == $1.extent ? $0.changed > $1.changed : $0.extent > $1.extent }
+      .sorted {
+        $0.extent == $1.extent ? $0.modificationTime > $1.modificationTime : $0.extent > $1.extent
+      }
   }
 
   /// The first of `attempts`, even if it is empty, without reading the earlier ones.
@@ -179,7 +181,9 @@ package struct ProgressFiles {
     return Set(names.map(\.number)).sorted(by: >).lazy.compactMap { number in
       names.filter { $0.number == number }
         .compactMap { read(folder + "/" + $0.name, number, CLIMessages.language, isBrief: false) }
-        .max { $0.extent == $1.extent ? $0.changed < $1.changed : $0.extent < $1.extent }
+        .max {
+          $0.extent == $1.extent ? $0.modificationTime < $1.modificationTime : $0.extent < $1.extent
+        }
     }.first { _ in true }
   }
 
@@ -240,7 +244,9 @@ package struct ProgressFiles {
       let best = { (state: CourseList.Progress.State) in
         results.filter { $0.state == state }.max { $0.score?.points ?? 0 < $1.score?.points ?? 0 }
       }
-      let earlier = before(lesson).map { CourseList.Progress($0.isComplete ? .passed : .started) }
+      let earlier = legacyProgress(lesson).map {
+        CourseList.Progress($0.isComplete ? .passed : .started)
+      }
       let progress: CourseList.Progress? =
         best(.passed) ?? (earlier?.state == .passed ? earlier : nil) ?? best(.notPassed)
         ?? results.first ?? earlier
@@ -249,16 +255,16 @@ package struct ProgressFiles {
       if progress?.state == .passed { overview.completed.append(lesson) }
       if progress?.state == .notPassed { overview.notPassed.append(lesson) }
       guard let first = attempts.first, !first.isComplete, !first.hasPassed else { continue }
-      if lastChange < first.changed {
+      if lastChange < first.modificationTime {
         overview.last = lesson
-        lastChange = first.changed
+        lastChange = first.modificationTime
       }
     }
     return overview
   }
 
   /// Reads a lesson's progress in the format of release 0.2, which has results but no inputs.
-  func before(_ lesson: String) -> (isComplete: Bool, items: [ScoredItem])? {
+  func legacyProgress(_ lesson: String) -> (isComplete: Bool, items: [ScoredItem])? {
     Disk.read(folder + "/" + lesson + ".json").text.flatMap(Format1.progress)
   }
 }

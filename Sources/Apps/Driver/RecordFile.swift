@@ -55,8 +55,8 @@ package enum RecordFile {
       file.write(attempt.wholeText)
       return file
     }
-    let length: Int = recorded.transcript.wholeBytes
-    guard let file = try Disk.at(path, { try TranscriptFile.goOn(path, after: length) }) else {
+    let length: Int = recorded.transcript.resumeOffset
+    guard let file = try Disk.at(path, { try TranscriptFile.reopen(path, after: length) }) else {
       throw TranscriptFile.inUse(path)
     }
     file.write(String(decoding: attempt.wholeText.utf8.dropFirst(length), as: UTF8.self))

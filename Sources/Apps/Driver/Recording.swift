@@ -87,7 +87,7 @@ package final class Recording {
   func output(_ text: String) { write(recorder.output(text, at: now)) }
 
   /// Notes that the session is waiting for a line, and returns its prompt.
-  func asks(_ session: inout any Session) -> String { recorder.asks(&session, at: now) }
+  func prompt(_ session: inout any Session) -> String { recorder.beginPrompt(&session, at: now) }
 
   func extend(_ session: inout any Session, toMinutes limit: Int) {
     recorder.extend(&session, toMinutes: limit)

@@ -95,14 +95,14 @@ package struct Resumption {
       return copy(to: progress, number: nil)
     }
     let saved: (path: String, length: Int) =
-      attempt.savedPart ?? (attempt.path, attempt.transcript.wholeBytes)
+      attempt.savedPart ?? (attempt.path, attempt.transcript.resumeOffset)
     do {
-      let file: TranscriptFile? = try TranscriptFile.goOn(
+      let file: TranscriptFile? = try TranscriptFile.reopen(
         saved.path, after: saved.length, isNamed: false)
       file?.write(String(decoding: attempt.wholeText.utf8.dropFirst(saved.length), as: UTF8.self))
       return file
     } catch {
-      let file: TranscriptFile = progress.lose(error.text, session.language)
+      let file: TranscriptFile = progress.unavailableFile(error.text, session.language)
       file.write(attempt.wholeText)
       return file
     }
@@ -129,7 +129,7 @@ package struct Resumption {
         // Restore the end record, which `reopen` removed.
         file.write(
           String(
-            decoding: attempt.text.utf8.dropFirst(attempt.transcript.wholeBytes), as: UTF8.self))
+            decoding: attempt.text.utf8.dropFirst(attempt.transcript.resumeOffset), as: UTF8.self))
         throw error
       }
     }
@@ -142,7 +142,7 @@ package struct Resumption {
       recording.output(unrecordedScreen)
     }
     var session = session
-    session.surroundings = surroundings
+    session.sessionSettings = surroundings
     if session.handover != nil || !session.isOver { session.welcomeBack() }
     return (session, recording)
   }

@@ -71,7 +71,7 @@ extension SessionDriver {
       }
     if argument ?? "on" != "on", !isAssignment { recording.stop() }
     let report: String =
-      CLIMessages.laidOut(text[session.language] + "\n", columns: session.surroundings.columns)
+      CLIMessages.laidOut(text[session.language] + "\n", columns: session.sessionSettings.columns)
       + ((path ?? recording.stoppedPath) == nil
         ? "" : recording.diskFiles.summary(session.language))
     frontEnd.show(Span(.text, report))

@@ -112,7 +112,7 @@ extension SessionDriver {
     if playbackPosition != nil,
       let command = PlayerCommand(line, isScript: !frontEnd.isInteractive),
       recording.isEmpty || command != .next(.input)
-        || session.console.debugger.traceWalk?.isOfLesson != false
+        || session.console.debugger.traceWalk?.isStartedByLesson != false
     {
       return ending = .player(command)
     }

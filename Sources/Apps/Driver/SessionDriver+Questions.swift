@@ -27,7 +27,7 @@ extension SessionDriver {
       zip(1..., offeredTitles).first { "\($0.0)" == question.narrowed }?.1 ?? question
     var copy: any Session = session
     if frontEnd.isInteractive {
-      copy.surroundings.columns = SessionSettings.columns(frontEnd.columns, in: session.mode)
+      copy.sessionSettings.columns = SessionSettings.columns(frontEnd.columns, in: session.mode)
     }
     let reply: QuestionReply = copy.reply(
       toQuestion: question, isInteractive: frontEnd.isInteractive

@@ -60,7 +60,7 @@ package final class SessionDriver<Front: FrontEnd> {
   /// Reads the learner's saved progress, optionally choosing a track. The report is not recorded.
   package var progressReport: ((Language, _ choice: String?) throws -> ProgressReport)?
   /// The new file in the progress folder. It is deleted at the end if no line was recorded.
-  var ownFile: TranscriptFile?
+  var newProgressFile: TranscriptFile?
   /// The options, such as `--learner`, that suggested kubestep commands need. They must stay out of
   /// the recorded output.
   package var courseOptions: [String] = []
@@ -101,7 +101,7 @@ package final class SessionDriver<Front: FrontEnd> {
 
   /// True if this is an exam whose time has run out.
   package var isOutOfTime: Bool {
-    _ = recording.asks(&session)
+    _ = recording.prompt(&session)
     return session.isOutOfTime
   }
 
@@ -129,7 +129,7 @@ package final class SessionDriver<Front: FrontEnd> {
     flush()
     guard ending == nil, !session.isOver else { return nil }
     guard let question else {
-      return Span(.emphasis, (playbackPosition ?? "") + recording.asks(&session))
+      return Span(.emphasis, (playbackPosition ?? "") + recording.prompt(&session))
     }
     let prompt: Text =
       switch question {
@@ -143,7 +143,7 @@ package final class SessionDriver<Front: FrontEnd> {
   /// Ends the recording, and returns the last line's exit code.
   package func end() -> Int32 {
     recording.end(status: session.exit)
-    if recording.isEmpty { ownFile?.remove() }
+    if recording.isEmpty { newProgressFile?.remove() }
     UnsavedWork.add(recording)
     return session.exit
   }
@@ -162,14 +162,14 @@ package final class SessionDriver<Front: FrontEnd> {
   }
 
   /// Switches the session to the report's track.
-  package func follow(_ report: ProgressReport) { session.surroundings.track = report.track.id }
+  package func follow(_ report: ProgressReport) { session.sessionSettings.track = report.track.id }
 
   /// Changes the settings between inputs. The next input records them.
-  package func use(_ settings: SessionSettings) { session.surroundings = settings }
+  package func use(_ settings: SessionSettings) { session.sessionSettings = settings }
 
   /// Shows where the learner is, as after resuming.
   package func showPosition(in language: Language) {
-    session.surroundings.language = language
+    session.sessionSettings.language = language
     if session.handover != nil || !session.isOver { session.welcomeBack() }
     greet()
   }
@@ -179,7 +179,7 @@ package final class SessionDriver<Front: FrontEnd> {
     flush()
     let words: Message.Words = message[session.language]
     let line: String = words.plain + "\n"
-    let isWrapped: Bool = session.surroundings.isTerminal
+    let isWrapped: Bool = session.sessionSettings.isTerminal
     // No-break spaces prevent line breaks inside these phrases.
     let protected: String = words.unbroken.reduce(line) {
       $0.replacing($1, with: $1.replacing(" ", with: "\u{A0}"))
@@ -204,7 +204,7 @@ package final class SessionDriver<Front: FrontEnd> {
     if frontEnd.isInteractive {
       // Wrap output at the window's current width, which the line's record stores.
       let columns: Int = SessionSettings.columns(frontEnd.columns, in: session.mode)
-      if columns != session.surroundings.columns { session.surroundings.columns = columns }
+      if columns != session.sessionSettings.columns { session.sessionSettings.columns = columns }
     }
     // The browser's session does this itself, because it also keeps a deadline.
     if !frontEnd.isStateless { followExtension() }

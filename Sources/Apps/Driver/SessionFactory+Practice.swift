@@ -24,7 +24,7 @@ extension SessionFactory {
 
   func practice(_ start: SessionStart, on edition: Edition) throws -> any Session {
     let chosen = start.chosen
-    var context = PracticeContext(start.surroundings, isPaced: start.setup["paced"]?.bool ?? true)
+    var context = PracticeContext(start.settings, isPaced: start.setup["paced"]?.bool ?? true)
     context.rules = start.rules
     guard let practice = edition.practice else {
       // A quiz on imported questions has no course. Its start record contains the questions.

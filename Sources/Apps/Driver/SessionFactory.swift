@@ -124,7 +124,7 @@ package final class SessionFactory {
   ) throws -> any Session {
     if let lesson = edition.lesson {
       var walkthrough = try classroom().begin(
-        lesson, seed: start.seed, start.surroundings,
+        lesson, seed: start.seed, start.settings,
         after: start.carried == nil ? LoadedCourse.earlier(in: start.setup) : [])
       if start.firstStep != nil, start.setup["preview"] != true { walkthrough.beginStudy() }
       walkthrough.follow(start.steps(of: lesson))
@@ -144,7 +144,7 @@ package final class SessionFactory {
     let world: LessonStart = try Self.world(of: start, path)
     LargeHeap.prepare(forNodes: world.setup.nodes.count)
     let (console, problems) = world.sandbox(
-      start.surroundings, isManual: start.setup["manual"] == true)
+      start.settings, isManual: start.setup["manual"] == true)
     guard let problem = problems.first else { return console }
     throw ExitError(Text("invalid world: \(problem)", "环境定义有误：\(problem)"), status: 3)
   }
@@ -177,6 +177,6 @@ extension SessionStart {
       throw ExitError(unknown: Text("step", "步骤"), step, choices: lesson.steps.map(\.id))
     }
     // A script that starts at the first step takes the whole lesson.
-    if surroundings.isInteractive || id != lesson.steps.first?.id { setup["from"] = .string(id) }
+    if settings.isInteractive || id != lesson.steps.first?.id { setup["from"] = .string(id) }
   }
 }

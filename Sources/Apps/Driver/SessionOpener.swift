@@ -72,7 +72,7 @@ package struct SessionOpener<Front: FrontEnd> {
     var saved: [ProgressFiles.Attempt] =
       isStrict
       ? lastSaved.map { [$0] } ?? []
-      : progress.attempts(start.progressName, start.surroundings.language)
+      : progress.attempts(start.progressName, start.settings.language)
     // Resume the most recently used practice, which with two windows need not be the newest.
     if !isLesson { saved.sort { ($0.date, $0.number) > ($1.date, $1.number) } }
     // A course may have a lesson with the name of a kind of practice.
@@ -89,7 +89,8 @@ package struct SessionOpener<Front: FrontEnd> {
     // Another window may have just begun this attempt. Both then share its number, and the one that
     // gets further is resumed later.
     let number: Int? = lastSaved.map { $0.isUntouched ? $0.number : nil } ?? 1
-    let legacy: (isComplete: Bool, items: [ScoredItem])? = progress?.before(start.progressName)
+    let legacy: (isComplete: Bool, items: [ScoredItem])? = progress?.legacyProgress(
+      start.progressName)
     return try begin(number: number, after: legacy?.isComplete == false ? legacy?.items ?? [] : [])
   }
 
@@ -144,7 +145,7 @@ package struct SessionOpener<Front: FrontEnd> {
         $0, for: start, restart: restart ?? (hasFreshFlag ? .available : .unavailable))
     }
     let progressFile: TranscriptFile? = progress?.newFile(
-      start.progressName, attempt: number, start.surroundings.language)
+      start.progressName, attempt: number, start.settings.language)
     var header: CastHeader = header
     // An exam's clock starts here, after its first cluster is built.
     header.timestamp = SystemClock.unixTime
@@ -153,7 +154,7 @@ package struct SessionOpener<Front: FrontEnd> {
     if isStrict, recording.paths.isEmpty { progressFile?.remove() }
     let driver: SessionDriver<Front> = try driver(session, recording)
     listCourseFiles(of: start, in: driver)
-    if !isStrict { driver.ownFile = progressFile }
+    if !isStrict { driver.newProgressFile = progressFile }
     return Opened(driver: driver)
   }
 
@@ -170,7 +171,7 @@ package struct SessionOpener<Front: FrontEnd> {
     ReadPolicy(allowing: AllowReadOptions.allowed).reload(
       resumption.deferredFiles, from: frontEnd.fileSource,
       isConfined: assignment != nil || resumption.session.mode.isRestricted)
-    var settings: SessionSettings = start.surroundings
+    var settings: SessionSettings = start.settings
     if keepsLanguage { settings.language = resumption.session.language }
     let (session, recording): (any Session, Recording) = try resumption.open(
       reopened ?? resumption.copy(to: progress, number: resumption.attempt.number),
@@ -197,7 +198,7 @@ package struct SessionOpener<Front: FrontEnd> {
         continue
       }
       if attempt.date <= supersededUntil { continue }
-      guard let resumption = Resumption(attempt, factory, start.surroundings.language) else {
+      guard let resumption = Resumption(attempt, factory, start.settings.language) else {
         guard assignment != nil else { break }
         throw frontEnd.error(for: .missingQuestions(path: attempt.path))
       }

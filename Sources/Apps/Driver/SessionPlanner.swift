@@ -45,7 +45,7 @@ package struct SessionPlanner {
     }
     guard
       let chosen = practice.choose(
-        topics: topics, count: count, seed: seed, memory: memory, today: MemoryFile.today,
+        topics: topics, count: count, seed: seed, memory: memory, today: ReviewFile.today,
         onlyDue: onlyDue)
     else {
       throw ExitError(
@@ -84,7 +84,8 @@ package struct SessionPlanner {
     guard (1...1_440).contains(minutes ?? 1) else {
       throw ExitError(option: "--minutes", outside: 1...1_440)
     }
-    guard let chosen = practice.setTasks(topics: topics, count: tasks, seed: seed, history: history)
+    guard
+      let chosen = practice.chooseTasks(topics: topics, count: tasks, seed: seed, history: history)
     else {
       throw Self.unknownExamTopic(topics, practice)
     }
@@ -119,7 +120,7 @@ package struct SessionPlanner {
   package func start(_ file: AssignmentFile) -> SessionStart {
     var start: SessionStart = start(file.mode, .emptyObject, seed: file.seed(for: learner ?? ""))
     start.assignment = file.id
-    if file.mode == "lesson" { start.surroundings.mark = file.passMark }
+    if file.mode == "lesson" { start.settings.passMark = file.passMark }
     return start
   }
 

@@ -68,7 +68,7 @@ package final class TranscriptFile {
 
   /// Reopens a transcript for appending. Its first `length` bytes hold the complete inputs, and
   /// anything after them is truncated. Returns nil if another session has locked the file.
-  static func goOn(_ path: String, after length: Int, isNamed: Bool = true) throws(SystemError)
+  static func reopen(_ path: String, after length: Int, isNamed: Bool = true) throws(SystemError)
     -> TranscriptFile?
   {
     let file: FileDescriptor = try FileDescriptor.open(path, [.readWrite, .append])

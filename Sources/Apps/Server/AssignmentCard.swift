@@ -38,20 +38,21 @@ struct AssignmentCard {
     settings = workspace.settings
     last = progress.latestAttempt(file.mode)
     isRunning =
-      window.acceptsInput && last.flatMap { window.own.expiry(of: $0.transcript.clock) } ?? 0 > now
+      window.acceptsInput
+      && last.flatMap { window.studentWindow.expiry(of: $0.transcript.clock) } ?? 0 > now
     let published = PublishedResults(of: file, in: settings.assignments ?? "")
     let learnerFolder: String = Disk.folder(of: progress.folder) + "/"
     let files: [AttemptFile] = folder.attempts(at: file).filter { $0.path.hasPrefix(learnerFolder) }
     let attempts: [Grade] = files.map { attempt in
-      let recorded: Grade = attempt.place(
+      let recorded: Grade = attempt.annotate(
         Grade(recorded: attempt, assignment.factory), mark: file.passMark)
       // A running exam's score would reveal which tasks are solved.
       let isSecret: Bool =
-        recorded.history.isExam && window.own.end(of: recorded.history.clock) ?? 0 > now
+        recorded.history.isExam && window.studentWindow.end(of: recorded.history.clock) ?? 0 > now
       guard !isSecret, let result = published.result(for: recorded),
         result.items.isEmpty || result.history.covers(window.schedule.deadline)
       else { return recorded }
-      return attempt.place(result, mark: file.passMark)
+      return attempt.annotate(result, mark: file.passMark)
     }
     var work = GradeRecord.Work(
       learner: learner, attempts: attempts, isHosted: true, decision: file.decision(for: learner))
@@ -77,12 +78,12 @@ struct AssignmentCard {
     if window.isEnforced, !isTrial {
       row["grade"] = record.summary(in: language, forStudent: true).tree
     }
-    row["attempts"] = window.own.attempts.map { .int(Int64($0)) }
+    row["attempts"] = window.studentWindow.attempts.map { .int(Int64($0)) }
     let schedule: Schedule = window.schedule
     row["opens"] = schedule.opens.map { .int($0.unixSeconds) }
     row["due"] = schedule.due.map { .int($0.unixSeconds) }
     row["closes"] = schedule.closes.map { .int($0.unixSeconds) }
-    row["solutions"] = window.release.map(Value.int)
+    row["solutions"] = window.solutionsRelease.map(Value.int)
     row["isOverdue"] = schedule.due.map { .bool($0.unixSeconds < SystemClock.unixTime) }
     return row
   }
@@ -119,7 +120,7 @@ struct AssignmentCard {
         ? Text("Quiz: 1 question", "测验：1 题")
         : Text("Quiz: up to \(count) questions", "测验：最多 \(count) 题")
     case .exam(_, let count, _):
-      let minutes: Int = window.own.minutes() ?? 0
+      let minutes: Int = window.studentWindow.minutes() ?? 0
       let tasks: Text =
         count == 1 ? Text("1 task", "1 题") : Text("up to \(count) tasks", "最多 \(count) 题")
       return Text(

@@ -27,7 +27,7 @@ package struct HostedLimits {
 
   /// Sets a hard memory limit, which ends the process if a single event needs far more than
   /// `memory`. JupyterHub's proxy then restarts the server.
-  package static func holdMemory() { CurrentProcess.limitMemory(bytes: 2 * memory) }
+  package static func limitMemory() { CurrentProcess.limitMemory(bytes: 2 * memory) }
 
   /// The limit that the input has exceeded. An input that ends the session is always accepted.
   func exceeded(by session: any Session, isRunning: Bool) -> Text? {

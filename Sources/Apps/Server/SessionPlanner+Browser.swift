@@ -31,7 +31,7 @@ extension SessionPlanner {
     let open: [String] = (start.chosen + reserve.chosen)
       .filter { seen.insert($0).inserted }
     let chosen: ArraySlice<String> = open.prefix(start.chosen.count)
-    guard !chosen.isEmpty else { throw window.closure }
+    guard !chosen.isEmpty else { throw window.closedError }
     start.setup["minutes"] = start.minutes.map {
       .int(Int64(max(1, $0 * chosen.count / start.chosen.count)))
     }
@@ -47,7 +47,7 @@ extension SessionPlanner {
   private func practice(_ kind: SessionKey.Practice, _ choice: PracticeChoice) throws
     -> SessionStart
   {
-    let seed: UInt64 = PracticeFiles.chance
+    let seed: UInt64 = PracticeFiles.randomSeed
     if let earlier = choice.earlier {
       let chosen: [String] = earlier.chosen.filter(choice.topics.contains)
       guard earlier.kind == kind.rawValue, !chosen.isEmpty else { throw WebError.notFound }
@@ -59,7 +59,7 @@ extension SessionPlanner {
       // An exam keeps its names and faults. Questions get their choices in a new order.
       return start(earlier.kind, setup, seed: kind == .exam ? earlier.seed : seed)
     }
-    let memory: ReviewSchedule = MemoryFile(learner, isKept: true).memory
+    let memory: ReviewSchedule = ReviewFile(learner, isKept: true).schedule
     switch kind {
     case .sandbox:
       let name: String = choice.topics.first ?? "default"

@@ -115,10 +115,10 @@ final class WebSession {
       }
       return
     }
-    let old: SessionSettings = driver.session.surroundings
+    let old: SessionSettings = driver.session.sessionSettings
     let wasClosed: Bool = isClosed
     var settings: SessionSettings = old
-    settings.withholdsSolutions = window.release != nil
+    settings.withholdsSolutions = window.solutionsRelease != nil
     if exam != nil { settings.closingTime = closingTime }
     if settings != old { driver.use(settings) }
     // An exam is submitted at its deadline instead of being closed.

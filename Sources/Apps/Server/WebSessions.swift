@@ -37,7 +37,7 @@ final class WebSessions {
       let window: AssignmentWindow = workspace.window(of: assignment)
       guard window.phase == .open,
         let attempt = workspace.progress(of: assignment).latestAttempt("exam"),
-        let end = window.own.end(of: attempt.transcript.clock), end > SystemClock.unixTime
+        let end = window.studentWindow.end(of: attempt.transcript.clock), end > SystemClock.unixTime
       else { continue }
       exam = (.assignment(assignment.file.id), end)
     }

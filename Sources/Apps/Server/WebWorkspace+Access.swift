@@ -16,10 +16,11 @@ extension WebWorkspace {
       return window
     }
     for other in assignments.latest where other.file.mode == assignment.file.mode {
-      guard let release = statedWindow(of: other).release, other.overlaps(assignment) else {
+      guard let release = statedWindow(of: other).solutionsRelease, other.overlaps(assignment)
+      else {
         continue
       }
-      window.release = max(release, window.release ?? 0)
+      window.solutionsRelease = max(release, window.solutionsRelease ?? 0)
     }
     return window
   }
@@ -83,7 +84,7 @@ extension WebWorkspace {
     switch key {
     case .lesson(let name):
       guard let window = assignment(ofLesson: name) else { return }
-      guard window.phase == .open else { throw window.closure }
+      guard window.phase == .open else { throw window.closedError }
       throw WebError(
         403,
         "This lesson is assigned as \(window.title.english). Reload the page to open the assignment.",
@@ -96,7 +97,7 @@ extension WebWorkspace {
       let saved = ProgressFiles(learner: settings.learner)
       let items: [String] =
         items ?? saved.latestAttempt(kind.rawValue)?.transcript.start?.chosen ?? []
-      if let window = items.lazy.compactMap({ closed[$0] }).first { throw window.closure }
+      if let window = items.lazy.compactMap({ closed[$0] }).first { throw window.closedError }
     }
   }
 
@@ -104,6 +105,6 @@ extension WebWorkspace {
   /// contains the right answers.
   func checkSolutions(of key: SessionKey) throws {
     try checkReading(key, items: nil)
-    if let window = try window(of: key), window.closesPractice { throw window.closure }
+    if let window = try window(of: key), window.closesPractice { throw window.closedError }
   }
 }

@@ -89,7 +89,9 @@ struct WebWorkspace {
     let isUntouched: Bool =
       session.driver.recording.isEmpty && session.driver.session.mode == .lesson
     if isUntouched, (try? work(session.key))?.factory !== session.factory { return false }
-    if session.showsSolutions, (try? window(of: session.key))?.release != nil { return false }
+    if session.showsSolutions, (try? window(of: session.key))?.solutionsRelease != nil {
+      return false
+    }
     return session.driver.recording.isUnchanged
       && session.siblings == Self.siblings(of: session.path)
   }
@@ -167,9 +169,9 @@ struct WebWorkspace {
       }
       if settings.preview != nil { start.setup["preview"] = true }
       guard start.progressName == work.name else { throw WebError.notFound }
-      try ProgressReport(factory, settings.learner, request.language).inform(&start.surroundings)
+      try ProgressReport(factory, settings.learner, request.language).inform(&start.settings)
     }
-    start.surroundings.withholdsSolutions = work.window?.release != nil
+    start.settings.withholdsSolutions = work.window?.solutionsRelease != nil
     let isProctored: Bool = settings.isHosted && work.assignment?.mode == "exam"
     let frontEnd = WebFrontEnd(settings, files: isProctored ? nil : files)
     frontEnd.columns = request.columns
@@ -196,7 +198,7 @@ struct WebWorkspace {
         try work.assignment.map {
           try planner.assignment($0, path: $0.id, attempt: (earlier ?? 0) + 1)
         } ?? start
-      planned.surroundings = start.surroundings
+      planned.settings = start.settings
       return planned
     }
     return opener
@@ -223,7 +225,7 @@ struct WebWorkspace {
           "这个集群可以随意尝试。请输入 kubectl 或 docker 命令，或输入 `help`。")[language])
     } else if work.assignment == nil, !driver.session.isStudying,
       let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
-        completed: driver.session.surroundings.completed)
+        completed: driver.session.sessionSettings.completed)
     {
       frontEnd.say(words: advice[language])
     }
@@ -239,7 +241,7 @@ struct WebWorkspace {
     session.factory = work.factory
     if work.assignment != nil, let transcript = work.progress.latestAttempt(work.name)?.transcript {
       session.owesSolutions =
-        ([transcript.start?.surroundings] + transcript.lines.map(\.record.surroundings))
+        ([transcript.start?.settings] + transcript.lines.map(\.record.settings))
         .contains { $0?.withholdsSolutions == true }
     }
     return session
@@ -265,7 +267,7 @@ struct WebWorkspace {
       let results: [(id: String, score: Int)] = session.reviewScores
       guard results.count > earlier, recording.isSaved else { return }
       // Another session may have written the file since the last answer.
-      MemoryFile(learner, isKept: true).take(Array(results[earlier...]))
+      ReviewFile(learner, isKept: true).record(Array(results[earlier...]))
       earlier = results.count
     }
   }

@@ -84,7 +84,7 @@ package struct GradeScreen {
 
   private func addVerdict(to screen: inout Screen) {
     let points: Points = grade.points
-    let mark: Int = grade.mark.percent
+    let mark: Int = grade.passMark.percent
     let percent: String = points.percent?.points ?? "0"
     let style: Span.Style = grade.hasPassed.map { $0 ? .right : .wrong } ?? .emphasis
     let result: String? = grade.hasPassed.map { hasPassed in
@@ -111,7 +111,7 @@ package struct GradeScreen {
       screen.add(screen.wrapped(.emphasis, credit[screen.language].inOneLine))
     }
     // Viewed solutions already appear in the table.
-    for remark in grade.remarks where remark.code != .viewedSolution {
+    for remark in grade.flags where remark.code != .viewedSolution {
       screen.add(screen.wrapped(.hint, remark.message.inOneLine))
     }
   }

@@ -20,16 +20,16 @@ extension Controls {
       "steps": .array(
         steps.map { title, result, isCurrent, line, part in
           [
-            "id": .string(result.id), "title": .harmless(title),
+            "id": .string(result.id), "title": .sanitized(title),
             "outcome": .string(result.outcome.rawValue),
             "score": .int(Int64(result.score)), "maximum": .int(Int64(result.maximum)),
-            "isCurrent": .bool(isCurrent), "line": .string(line), "part": .harmless(part ?? ""),
+            "isCurrent": .bool(isCurrent), "line": .string(line), "part": .sanitized(part ?? ""),
           ]
         }),
       "tasks": .array(
         tasks.map { task in
           [
-            "label": .harmless(task.label[language]), "line": .string(task.line),
+            "label": .sanitized(task.label[language]), "line": .string(task.line),
             "weight": .int(Int64(task.weight)), "isCurrent": .bool(task.isCurrent),
             "isOpened": .bool(task.isOpened), "isFlagged": .bool(task.isFlagged),
           ]

@@ -58,7 +58,7 @@ package struct FrameTrack {
   private static func stops(leadingTo present: NumberedFrame, in frames: [NumberedFrame]) -> [Stop]
   {
     let snapshots: [Snapshot] = frames.map(\.frame.snapshot)
-    let end: TimelinePosition = present.frame.snapshot.timeline.place
+    let end: TimelinePosition = present.frame.snapshot.timeline.position
     // Changes after `bound` were undone, or already have their stops.
     var bound: Snapshot = present.frame.snapshot
     var stops: [Stop] = []
@@ -78,18 +78,20 @@ package struct FrameTrack {
         bound.continues(snapshot) || snapshot.continues(bound)
       else { continue }
       var frameStops: [Stop] = changes.steps.map(\.change).enumerated().map {
-        Stop(number: frame.number, index: $0, position: $1.place, change: $1)
+        Stop(number: frame.number, index: $0, position: $1.position, change: $1)
       }
       if !changes.new.isEmpty {
-        let position: TimelinePosition = snapshot.timeline.place
+        let position: TimelinePosition = snapshot.timeline.position
         frameStops.append(
           Stop(number: frame.number, index: nil, position: position, change: changes.shown))
       }
-      frameStops.removeAll { $0.position > bound.timeline.place }
+      frameStops.removeAll { $0.position > bound.timeline.position }
       bound = origin
       guard !frameStops.isEmpty else { continue }
       stops = frameStops + stops
-      start = [Stop(number: frame.number, index: -1, position: origin.timeline.place, change: nil)]
+      start = [
+        Stop(number: frame.number, index: -1, position: origin.timeline.position, change: nil)
+      ]
     }
     // The stop for the present replaces a final stop for a whole frame.
     let last: Stop? = stops.last?.index == nil ? stops.popLast() : nil
@@ -99,7 +101,7 @@ package struct FrameTrack {
 
   /// The index of the stop that the session is at; -1 if it has rewound beyond the first.
   private var promptStop: Int {
-    let position: TimelinePosition = snapshot.timeline.place
+    let position: TimelinePosition = snapshot.timeline.position
     let stepped: Int? = snapshot.steppedChange.flatMap { change in
       stops.firstIndex { $0.change?.isSame(as: change) == true }
     }
@@ -122,7 +124,7 @@ package struct FrameTrack {
       tree["index"] = stop.index.map { Value.int(Int64($0)) }
       return tree
     }
-    let isFree: Bool = session.mode == .sandbox || session.isFree
+    let isFree: Bool = session.mode == .sandbox || session.isOnDetour
     var tree: Value = [
       "stops": .array(trees), "prompt": .int(Int64(promptStop)), "canMove": .bool(canMove),
       "canAdvance": .bool(isInTask || isFree && session.shownWalkPause == nil),
@@ -184,6 +186,6 @@ extension NumberedFrame {
 
   /// The current hop of a packet trace that the lesson started; nil for the learner's own trace.
   fileprivate var lessonHop: Int? {
-    frame.session.console.debugger.traceWalk.flatMap { $0.isOfLesson ? $0.position : nil }
+    frame.session.console.debugger.traceWalk.flatMap { $0.isStartedByLesson ? $0.position : nil }
   }
 }

@@ -9,38 +9,41 @@ extension Passage {
   var tree: Value {
     switch self {
     case .heading(let position, let title):
-      ["kind": "heading", "marker": .harmless(position), "text": .harmless(title)]
+      ["kind": "heading", "marker": .sanitized(position), "text": .sanitized(title)]
     case .paragraph(let marker, let parts, let style, let commands, let role):
       [
-        "kind": "paragraph", "marker": .harmless(marker), "style": .string(style.rawValue),
+        "kind": "paragraph", "marker": .sanitized(marker), "style": .string(style.rawValue),
         "parts": parts.tree(commands: commands), "role": .string(role.rawValue),
       ]
     case .choice(let letter, let parts, let question):
-      ["kind": "choice", "marker": .harmless(letter), "parts": parts.tree, "of": .string(question)]
+      [
+        "kind": "choice", "marker": .sanitized(letter), "parts": parts.tree,
+        "of": .string(question),
+      ]
     case .verdict(let verdict, let remark, let truth, let question):
       [
-        "kind": "verdict", "style": .string(verdict.style.rawValue), "remark": .harmless(remark),
-        "truth": .harmless(truth), "form": .string(verdict.form.rawValue), "of": .string(question),
-        "given": .array((verdict.given ?? []).map(Value.harmless)),
-        "right": .array(verdict.right.map(Value.harmless)),
+        "kind": "verdict", "style": .string(verdict.style.rawValue), "remark": .sanitized(remark),
+        "truth": .sanitized(truth), "form": .string(verdict.form.rawValue), "of": .string(question),
+        "given": .array((verdict.given ?? []).map(Value.sanitized)),
+        "right": .array(verdict.right.map(Value.sanitized)),
       ]
     case .change(let time, let sentence):
-      ["kind": "change", "marker": .harmless(time), "text": .harmless(sentence)]
+      ["kind": "change", "marker": .sanitized(time), "text": .sanitized(sentence)]
     case .picture(let sentences):
-      ["kind": "picture", "text": .harmless(sentences), "isPause": .bool(true)]
+      ["kind": "picture", "text": .sanitized(sentences), "isPause": .bool(true)]
     case .drawing(let text):
       [
-        "kind": "drawing", "text": .harmless(text),
+        "kind": "drawing", "text": .sanitized(text),
         "wide": .wideCharacters(among: text.unicodeScalars),
       ]
     case .why(let rows): ["kind": "why", "rows": .array(rows.map(\.tree))]
-    case .failure(let text): ["kind": "failure", "text": .harmless(text)]
+    case .failure(let text): ["kind": "failure", "text": .sanitized(text)]
     case .omitted: ["kind": "omitted"]
     case .subheading(let level, let parts):
       ["kind": "subheading", "level": .int(Int64(level)), "parts": parts.tree]
     case .rule: ["kind": "rule"]
     case .image(let image):
-      ["kind": "image", "text": .harmless(image.description), "url": .string(image.dataURL ?? "")]
+      ["kind": "image", "text": .sanitized(image.description), "url": .string(image.dataURL ?? "")]
     case .details(let summary, let spans):
       ["kind": "details", "parts": summary.tree, "blocks": SessionLog.blocks(of: spans)]
     case .annotated(let passage, let depth, let actions):
@@ -62,8 +65,8 @@ extension Passage {
       ]
     case .scorecard(let kind, let card):
       ["kind": "scorecard", "of": .string(kind.rawValue), "card": card.tree]
-    case .code(let lines): ["kind": "code", "text": .harmless(lines.joined(separator: "\n"))]
-    case .command(let line): ["kind": "command", "text": .harmless(line)]
+    case .code(let lines): ["kind": "code", "text": .sanitized(lines.joined(separator: "\n"))]
+    case .command(let line): ["kind": "command", "text": .sanitized(line)]
     }
   }
 
@@ -74,7 +77,7 @@ extension Passage {
 
 extension CodeAction {
   fileprivate var tree: Value {
-    ["kind": .string(kind.rawValue), "code": .harmless(code), "line": .harmless(line)]
+    ["kind": .string(kind.rawValue), "code": .sanitized(code), "line": .sanitized(line)]
   }
 }
 
@@ -91,8 +94,8 @@ extension Reasoning.Row {
       parts += index.isMultiple(of: 2) ? [Inline](words, commands: commands) : [Inline.code(words)]
     }
     return [
-      "role": .string(role.rawValue), "label": .harmless(label), "detail": .harmless(detail),
-      "parts": parts.tree(commands: commands), "things": .array(things.map(Value.harmless)),
+      "role": .string(role.rawValue), "label": .sanitized(label), "detail": .sanitized(detail),
+      "parts": parts.tree(commands: commands), "things": .array(things.map(Value.sanitized)),
     ]
   }
 }
@@ -104,11 +107,11 @@ extension [Inline] {
     .array(
       map { part in
         switch part {
-        case .text(let text), .live(let text): ["text", .harmless(text)]
-        case .link(let text, let url): ["link", .harmless(text), .harmless(url)]
-        case .emphasis(let text): ["emphasis", .harmless(text)]
-        case .code(let text) where commands.contains(text): ["command", .harmless(text)]
-        case .code(let text): ["code", .harmless(text)]
+        case .text(let text), .live(let text): ["text", .sanitized(text)]
+        case .link(let text, let url): ["link", .sanitized(text), .sanitized(url)]
+        case .emphasis(let text): ["emphasis", .sanitized(text)]
+        case .code(let text) where commands.contains(text): ["command", .sanitized(text)]
+        case .code(let text): ["code", .sanitized(text)]
         }
       })
   }
@@ -116,7 +119,7 @@ extension [Inline] {
 
 extension Value {
   /// A string with its control characters made visible.
-  static func harmless(_ text: String) -> Value { .string(TerminalSanitizer.text(text)) }
+  static func sanitized(_ text: String) -> Value { .string(TerminalSanitizer.text(text)) }
 
   /// The distinct double-width characters among the scalars, as one sorted string.
   static func wideCharacters(among scalars: some Sequence<Unicode.Scalar>) -> Value {

@@ -7,7 +7,7 @@ extension Scorecard {
     var log = SessionLog()
     for span in details { log.add(span) }
     var tree: Value = [
-      "id": .string(id), "title": title.tree, "note": .harmless(note),
+      "id": .string(id), "title": title.tree, "note": .sanitized(note),
       "score": .int(Int64(score)), "maximum": .int(Int64(maximum)),
       "details": log.turns(after: 0).array?.first?["blocks"] ?? [],
       "domains": .array(domains.map(\.tree)), "rows": .array(rows.map(\.tree)),

@@ -87,11 +87,11 @@ package struct SessionLog {
     .array(
       turns.filter { $0.revision > revision }.map { turn in
         [
-          "n": .int(Int64(turn.number)), "prompt": .harmless(turn.prompt),
-          "input": turn.input.map(Value.harmless) ?? .null,
+          "n": .int(Int64(turn.number)), "prompt": .sanitized(turn.prompt),
+          "input": turn.input.map(Value.sanitized) ?? .null,
           "blocks": .array(turn.blocks + Self.preformatted(turn.runs)),
           "isTruncated": .bool(turn.isTruncated), "clearsScreen": .bool(turn.clearsScreen),
-          "picture": .harmless(turn.picture), "hasFailed": .bool(turn.hasFailed),
+          "picture": .sanitized(turn.picture), "hasFailed": .bool(turn.hasFailed),
         ]
       })
   }
@@ -137,7 +137,7 @@ package struct SessionLog {
     return [
       [
         "kind": "output",
-        "runs": .array(shown.map { [.string($0.style.rawValue), .harmless($0.text)] }),
+        "runs": .array(shown.map { [.string($0.style.rawValue), .sanitized($0.text)] }),
         "wide": .wideCharacters(among: shown.lazy.flatMap(\.text.unicodeScalars)),
       ]
     ]

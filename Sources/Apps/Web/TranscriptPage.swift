@@ -175,7 +175,7 @@ package struct TranscriptPage {
           "The replay prints different output at input \(input). The terminal shows the recording.",
           "重放在第 \(input) 条输入处的输出有所不同，终端显示的是记录中的内容。"))
     }
-    if transcript.start != nil, !transcript.isComplete {
+    if transcript.start != nil, !transcript.hasEndRecord {
       notes.append(Text("The recording ends before the session did.", "记录在会话结束前中断。"))
     }
     return notes

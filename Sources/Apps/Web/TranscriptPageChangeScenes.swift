@@ -45,7 +45,7 @@ struct PageChangeScenes {
     var count: Int = 0
     for (index, change) in changes.steps.map(\.change).enumerated() {
       // Changes of one event have the same scenes.
-      if scenes == nil || change.place != changes.steps[index - 1].change.place {
+      if scenes == nil || change.position != changes.steps[index - 1].change.position {
         guard count < Self.inputLimit, cost + size <= Self.pageLimit else { return }
         count += 1
         cost += size

@@ -52,7 +52,7 @@ package struct ViewFrame: Sendable {
   package var snapshot: Snapshot { session.console.snapshot }
   /// The snapshot of the previous frame.
   package var previousSnapshot: Snapshot? { earlier?.console.snapshot }
-  package var language: Language { session.surroundings.language }
+  package var language: Language { session.sessionSettings.language }
 
   /// The scene to show: never `docker`, which is a variant of `cluster`.
   package var scene: SceneKind {
@@ -170,7 +170,7 @@ package struct ViewFrame: Sendable {
     guard steps.indices.contains(index) else { return nil }
     let change: VisibleChange = steps[index].change
     let before: Snapshot? =
-      steps.last { $0.change.place < change.place }.map { snapshot.moved(to: $0.change) }
+      steps.last { $0.change.position < change.position }.map { snapshot.moved(to: $0.change) }
     var cache = DetailsCache()
     return snapshot.moved(to: change).details(of: id, since: before ?? previousSnapshot, &cache)?
       .tree

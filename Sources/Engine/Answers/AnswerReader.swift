@@ -16,7 +16,7 @@ package struct AnswerReader: Sendable {
     /// confirms it first.
     case reworded([String])
     /// The line is meant as an answer, but is not a valid one. It does not count as an attempt.
-    case notOffered
+    case invalid
     /// The line is something else, such as a command.
     case none
 
@@ -24,7 +24,7 @@ package struct AnswerReader: Sendable {
     package var words: [String]? {
       switch self {
       case .answer(let words), .reworded(let words): words
-      case .notOffered, .none: nil
+      case .invalid, .none: nil
       }
     }
   }
@@ -139,22 +139,22 @@ package struct AnswerReader: Sendable {
     if words.count > 1, !hasShellSyntax, Int(words[1]) == nil,
       startsWithLetterOrReply(Phrase(text))
     {
-      return .notOffered
+      return .invalid
     }
     // `8472/udp` is not the path of a program.
     if form == .number, !isFrozen, first.first?.isNumber == true, !hasShellSyntax {
-      return .notOffered
+      return .invalid
     }
     if mayBeCommand { return .none }
     if words.count > 1, Vocabulary.questions.contains([first.lowercased()]) { return .none }
     let isText = form == .word || form == .list
     let isSentence = isProse || text.hasHan || text.contains("'") || words.contains("is")
-    return words.count == 1 || isSentence || isText ? .notOffered : .none
+    return words.count == 1 || isSentence || isText ? .invalid : .none
   }
 
   /// Reads a text that cannot be a command.
   package func read(_ text: String) -> Reading {
-    quotedAnswer(in: text).map(Reading.answer) ?? reading(of: text, as: LineKind()) ?? .notOffered
+    quotedAnswer(in: text).map(Reading.answer) ?? reading(of: text, as: LineKind()) ?? .invalid
   }
 
   /// Reads `k get pods` as `kubectl get pods`, unless the author lists it as typed.

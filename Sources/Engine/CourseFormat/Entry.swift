@@ -64,7 +64,7 @@ package final class DataFile: Sendable {
   }
 
   package var root: Entry { Entry(value: document.value, path: "", file: self) }
-  package func line(of path: String) -> Int? { document.place(of: path)?.line }
+  package func line(of path: String) -> Int? { document.position(of: path)?.line }
 }
 
 /// A value in a YAML file, with its path. Its accessors convert the value to the expected type, and

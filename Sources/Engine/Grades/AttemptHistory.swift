@@ -36,7 +36,7 @@ package struct AttemptHistory: Hashable, Sendable {
   /// A measure of how much work was done, used to detect that the work has changed: the score, or
   /// for an exam the number of inputs. Reading a page does not change it, and neither does the
   /// automatic submission of an expired exam.
-  package var extent: Int = 0
+  package var workDone: Int = 0
   /// The number of the last input that affected the result; 0 if none did.
   package var lastScoringInput: Int = 0
   /// Each change of a lesson's or a quiz's score, or each time that an exam ended. An exam can end
@@ -55,7 +55,7 @@ package struct AttemptHistory: Hashable, Sendable {
     clock = transcript.clock
     for line in transcript.lines { dates.append(max(dates.last ?? 0, transcript.date(of: line))) }
     lastScoringInput = dates.count
-    extent =
+    workDone =
       isExam ? transcript.lines.count { !$0.record.isFinished } : Points(transcript.items).score
   }
 
@@ -96,7 +96,7 @@ extension AttemptHistory {
     var tree: Value = [
       "start": .int(clock.start), "lastInput": .int(clock.lastInput), "tasks": number(clock.tasks),
       "finished": .bool(clock.isFinished), "dates": .array(dates.map(Value.int)),
-      "extent": number(extent), "lastScoringInput": number(lastScoringInput),
+      "extent": number(workDone), "lastScoringInput": number(lastScoringInput),
       "milestones": .array(milestones.map(row)), "checkpointInput": number(checkpointInput),
     ]
     tree["minutes"] = clock.minutes.map(number)
@@ -118,7 +118,7 @@ extension AttemptHistory {
       minutes: tree["minutes"].map(number), tasks: number(tree["tasks"]),
       isFinished: tree["finished"] == true)
     dates = (tree["dates"]?.array ?? []).compactMap(\.int)
-    extent = number(tree["extent"])
+    workDone = number(tree["extent"])
     lastScoringInput = number(tree["lastScoringInput"])
     milestones = (tree["milestones"]?.array ?? []).map(milestone)
     checkpoint = tree["checkpoint"].map(milestone)

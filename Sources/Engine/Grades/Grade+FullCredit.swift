@@ -30,7 +30,7 @@ extension Grade {
     scores = [:]
     grade.history.checkpoint = history.checkpoint.map { adjusted($0, &scores) }
     if !grade.items.contains(where: { $0.outcome == .unchecked && $0.maximum > 0 }) {
-      grade.remarks.removeAll { $0.code == .notChecked }
+      grade.flags.removeAll { $0.code == .notChecked }
     }
     let names: [String] = credited.map { items[$0].id }
     grade.add(

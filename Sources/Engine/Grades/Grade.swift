@@ -47,7 +47,7 @@ package struct Grade: Hashable, Sendable {
   package var problem: String?
   /// The exit code to report if the problem is in the course rather than in the transcript.
   package var problemExitCode: Int32?
-  package var remarks: [GradeFlag] = []
+  package var flags: [GradeFlag] = []
 
   /// The kind of session, such as `lesson` or `exam`.
   package var kind: String = ""
@@ -97,7 +97,7 @@ package struct Grade: Hashable, Sendable {
   package var changedAt: Int?
   package var divergence: Divergence?
   package var screen: Screen = .notCompared
-  package var mark: PassMark = .lesson
+  package var passMark: PassMark = .lesson
   /// Digests that copies of this work share.
   package var fingerprints = Fingerprints()
   /// The inputs as the search for near copies compares them. Reports omit this.
@@ -133,7 +133,7 @@ package struct Grade: Hashable, Sendable {
 
   /// Adds a flag, and takes the status that it implies unless the current status is more serious.
   package mutating func add(_ remark: GradeFlag) {
-    remarks.append(remark)
+    flags.append(remark)
     status = Status.allCases.last { $0 == status || $0 == remark.code.status } ?? status
   }
 
@@ -142,7 +142,7 @@ package struct Grade: Hashable, Sendable {
   }
 
   package mutating func translate(to language: Language) {
-    for index in remarks.indices { remarks[index].message = remarks[index].text[language] }
+    for index in flags.indices { flags[index].message = flags[index].text[language] }
   }
 
   /// Records that the replay could not start or finish.
@@ -163,7 +163,7 @@ package struct Grade: Hashable, Sendable {
     add(retry)
   }
 
-  package func has(_ code: GradeFlag.Code) -> Bool { remarks.contains { $0.code == code } }
+  package func has(_ code: GradeFlag.Code) -> Bool { flags.contains { $0.code == code } }
 
   var isWithoutInput: Bool { lines == 0 && status == .verified }
 
@@ -199,7 +199,7 @@ package struct Grade: Hashable, Sendable {
   /// Nil when there is nothing to pass, as in a sandbox, or while the work can still pass.
   package var hasPassed: Bool? {
     if isUngraded { return nil }
-    let isPassed: Bool = isCompleted && mark.isReached(by: points.score, of: points.maximum)
+    let isPassed: Bool = isCompleted && passMark.isReached(by: points.score, of: points.maximum)
     guard isCredited, lines > 0 || isInProgress else { return false }
     guard items.contains(where: { $0.kind != "self-assessment" }) else { return nil }
     return isUndecided && !isPassed ? nil : isPassed

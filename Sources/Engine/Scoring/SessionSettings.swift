@@ -20,7 +20,7 @@ package struct SessionSettings: Hashable, Sendable {
   /// The ID of the track from which the next lesson is suggested; nil for the course's first track.
   package var track: String?
   /// The pass mark that a lesson shows in its result. Grading uses the grader's pass mark instead.
-  package var mark = PassMark.lesson
+  package var passMark = PassMark.lesson
   /// True until a class server releases the assignment's solutions.
   package var withholdsSolutions: Bool = false
   /// The seconds from an exam's start until its assignment closes on a class server.

@@ -20,10 +20,10 @@ package struct LineRecord: Hashable, Sendable {
   package var missedGuess: MissedGuess?
   /// The interpretation of an answer that the learner gave in their own words, such as
   /// `answer = b`. A replay submits it instead of `line`.
-  package var reading: String?
+  package var interpretedAnswer: String?
   /// The attempts to answer since the previous record that were not scored, because the tutor asked
   /// for confirmation or for another try. Grading ignores them.
-  package var ownWords: [String] = []
+  package var unscoredAnswers: [String] = []
   /// After a wrong answer, the text of the chosen and the correct choice, by letter. Grading
   /// ignores it.
   package var choices: [String: String] = [:]
@@ -34,7 +34,7 @@ package struct LineRecord: Hashable, Sendable {
   /// The generated names in the line.
   package var names: [TypedName] = []
   /// When the prompt appeared, in milliseconds since the session began.
-  package var asked: Int64
+  package var promptTime: Int64
   /// When the line was entered, on the same clock.
   package var time: Int64
   /// When the line was entered, in Unix seconds.
@@ -44,7 +44,7 @@ package struct LineRecord: Hashable, Sendable {
   /// The ID of the browser's request, by which a retry is recognized after a restart.
   package var request: String?
   /// The session settings, if they have changed since the previous record.
-  package var surroundings: SessionSettings?
+  package var settings: SessionSettings?
   /// An exam's time limit from this line on, if it was extended or reopened since the previous one.
   package var minutes: Int?
   package var files: [File] = []
@@ -75,22 +75,22 @@ package struct LineRecord: Hashable, Sendable {
 
   package init(line: String, asked: Int64, time: Int64) {
     self.line = line
-    self.asked = asked
+    self.promptTime = asked
     self.time = time
   }
 
   package var tree: Value {
     var tree: Value = [
-      "what": "line", "line": .string(line), "asked": .int(asked), "time": .int(time),
+      "what": "line", "line": .string(line), "asked": .int(promptTime), "time": .int(time),
       "exit": .int(Int64(exit)),
     ]
-    tree["reading"] = reading.map(Value.string)
+    tree["reading"] = interpretedAnswer.map(Value.string)
     tree["date"] = date.map(Value.int)
     tree["step"] = step.map(Value.string)
     tree["request"] = request.map(Value.string)
     tree["minutes"] = minutes.map { .int(Int64($0)) }
     if isFinished, !isComplete { tree["finished"] = true }
-    if let changed = surroundings { tree["around"] = changed.tree }
+    if let changed = settings { tree["around"] = changed.tree }
     tree["guess"] = missedGuess.map { ["answer": .string($0.answer), "truth": .string($0.truth)] }
     tree["headingBefore"] = headingBefore?.tree
     tree["heading"] = heading?.tree
@@ -98,7 +98,7 @@ package struct LineRecord: Hashable, Sendable {
       tree["choices"] = .object(
         Fields(choices.sorted { $0.key < $1.key }.map { ($0.key, .string($0.value)) }))
     }
-    if !ownWords.isEmpty { tree["words"] = .array(ownWords.map(Value.string)) }
+    if !unscoredAnswers.isEmpty { tree["words"] = .array(unscoredAnswers.map(Value.string)) }
     if !names.isEmpty { tree["names"] = .array(names.map(\.tree)) }
     if !files.isEmpty { tree["files"] = .array(files.map(\.tree)) }
     if !reads.isEmpty { tree["reads"] = .array(reads.map(\.tree)) }
@@ -134,7 +134,7 @@ package struct LineRecord: Hashable, Sendable {
     self.exit = exit
     if let around = tree["around"] {
       guard let surroundings = SessionSettings(around) else { return nil }
-      self.surroundings = surroundings
+      self.settings = surroundings
     }
     if let rounds = tree["interrupted"] {
       guard let number = rounds.int, number >= 0 else { return nil }
@@ -160,7 +160,7 @@ package struct LineRecord: Hashable, Sendable {
     isAbandoned = tree["abandoned"]?.bool ?? false
     isComplete = tree["complete"]?.bool ?? false
     isFinished = isComplete || tree["finished"] == true
-    ownWords = (tree["words"]?.array ?? []).compactMap(\.string)
+    unscoredAnswers = (tree["words"]?.array ?? []).compactMap(\.string)
     missedGuess = tree["guess"].map {
       MissedGuess(answer: $0["answer"]?.string ?? "", truth: $0["truth"]?.string ?? "")
     }
@@ -169,7 +169,7 @@ package struct LineRecord: Hashable, Sendable {
     for (letter, wording) in tree["choices"]?.object ?? Fields() {
       choices[letter] = wording.string
     }
-    reading = tree["reading"]?.string
+    interpretedAnswer = tree["reading"]?.string
     date = tree["date"]?.int
     minutes = SessionStart.minutes(in: tree)
     step = tree["step"]?.string

@@ -13,7 +13,7 @@ package struct SessionStart: Hashable, Sendable {
   package var kind: String
   /// The setup for this kind of session: a sandbox's whole world, or a lesson's name and version.
   package var setup: Value
-  package var surroundings: SessionSettings
+  package var settings: SessionSettings
   package var seed: UInt64
   package var learner = ""
   /// The ID of the assignment that the session was started from.
@@ -34,7 +34,7 @@ package struct SessionStart: Hashable, Sendable {
   /// The rules that the session began with.
   package var rules: Rules {
     ["lesson", "sandbox"].contains(kind)
-      ? surroundings.rules : surroundings.rules.limited(bySetup: setup)
+      ? settings.rules : settings.rules.limited(bySetup: setup)
   }
 
   package init(
@@ -43,7 +43,7 @@ package struct SessionStart: Hashable, Sendable {
   ) {
     self.kind = kind
     self.setup = setup
-    self.surroundings = surroundings
+    self.settings = surroundings
     self.seed = seed
   }
 
@@ -54,7 +54,7 @@ package struct SessionStart: Hashable, Sendable {
   package var tree: Value {
     var tree: Value = [
       "what": "start", "format": .int(Self.format),
-      "kind": .string(kind), "setup": setup, "around": surroundings.tree,
+      "kind": .string(kind), "setup": setup, "around": settings.tree,
       "seed": .string(String(seed)),
     ]
     if !learner.isEmpty { tree["learner"] = .string(learner) }
@@ -82,7 +82,7 @@ extension SessionSettings {
     if isTerminal { tree["terminal"] = true }
     if isInteractive { tree["interactive"] = true }
     rules.mark(settings: &tree)
-    if mark != .lesson { tree["mark"] = .int(Int64(mark.percent)) }
+    if passMark != .lesson { tree["mark"] = .int(Int64(passMark.percent)) }
     if isStyled { tree["styled"] = true }
     if isAccessible { tree["accessible"] = true }
     if !completed.isEmpty { tree["completed"] = .array(completed.map { .string($0) }) }
@@ -101,7 +101,7 @@ extension SessionSettings {
     isTerminal = tree["terminal"]?.bool ?? false
     isInteractive = tree["interactive"]?.bool ?? false
     self.rules = rules
-    if let percent = tree["mark"]?.int { mark = PassMark(percent: Int(clamping: percent)) }
+    if let percent = tree["mark"]?.int { passMark = PassMark(percent: Int(clamping: percent)) }
     isStyled = tree["styled"]?.bool ?? false
     isAccessible = tree["accessible"]?.bool ?? false
     completed = (tree["completed"]?.array ?? []).compactMap(\.string)

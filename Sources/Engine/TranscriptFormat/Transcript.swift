@@ -37,16 +37,16 @@ package struct Transcript: Sendable {
   /// True when the file's last line is truncated, as after a machine crash.
   package private(set) var isTorn = false
   /// True if the file has its end record. It does not mean that the learner finished the work.
-  package private(set) var isComplete = false
+  package private(set) var hasEndRecord = false
   /// The first line of the file that was modified after recording, counted from 1.
   package private(set) var changedAt: Int?
   /// The length of the file through the last valid record other than the end record. Resuming
   /// continues the file at this offset.
-  package private(set) var wholeBytes = 0
-  /// The state of the hash chain at `wholeBytes`.
-  package private(set) var chain: Chain
+  package private(set) var resumeOffset = 0
+  /// The state of the hash chain at `resumeOffset`.
+  package private(set) var chain: HashChain
   /// The state of the hash chain at the event that is being parsed.
-  private var runningChain: Chain
+  private var runningChain: HashChain
   /// The first record that could not be understood. The file can still be played, but not replayed.
   private var problem: TranscriptError?
   /// Milliseconds up to the event that is being read.
@@ -75,7 +75,7 @@ package struct Transcript: Sendable {
       )
     }
     self.header = header
-    chain = Chain(header)
+    chain = HashChain(header)
     runningChain = chain
     var endOffset = first.count + 1
     for (index, row) in rows.enumerated().dropFirst() {
@@ -105,20 +105,20 @@ package struct Transcript: Sendable {
     _ event: CastEvent, lineNumber: Int, endOffset: Int
   ) throws(TranscriptError) {
     elapsed = min(elapsed + event.milliseconds, 1 << 59)
-    if format == 1, event.code == "x" { isComplete = true }
+    if format == 1, event.code == "x" { hasEndRecord = true }
     // No digest covers what follows the end record.
-    if event.code == "o", isComplete, changedAt == nil { changedAt = lineNumber }
+    if event.code == "o", hasEndRecord, changedAt == nil { changedAt = lineNumber }
     if event.code == "o" { return runningChain.show(event.data) }
     guard event.code == "k" else { return }
     guard let tree = try? Value(json: event.data), tree.object != nil else {
       throw TranscriptError(
         line: lineNumber, problem: Text("the event's record is not valid JSON", "该事件的记录不是有效的 JSON"))
     }
-    let (screen, isIntact) = isBrief ? ("", true) : runningChain.take(tree)
+    let (screen, isIntact) = isBrief ? ("", true) : runningChain.verify(tree)
     if start == nil, tree["format"] == 1, tree["what"] == nil { format = 1 }
     if format == 1 { return processFormat1(tree, screen: screen, lineNumber: lineNumber) }
     if !isIntact, changedAt == nil { changedAt = lineNumber }
-    isComplete = false
+    hasEndRecord = false
     switch tree["what"]?.string {
     case "start" where start == nil && lines.isEmpty:
       guard let start = SessionStart(tree) else { return reject(tree, lineNumber) }
@@ -138,7 +138,7 @@ package struct Transcript: Sendable {
       questions[questions.count - 1].position = lines.count
       pendingScreen += QuestionRecord.split(screen, at: tree).session
       markResumePoint(endOffset)
-    case "end": isComplete = true
+    case "end": hasEndRecord = true
     default: reject(tree, lineNumber)
     }
   }
@@ -181,7 +181,7 @@ package struct Transcript: Sendable {
   }
 
   private mutating func markResumePoint(_ endOffset: Int) {
-    wholeBytes = endOffset
+    resumeOffset = endOffset
     chain = runningChain
   }
 

@@ -131,7 +131,7 @@ package struct FileUser: Hashable, Sendable {
   /// True when the user has root's rights, whatever the user ID (an implicit `sudo`).
   private let mayAll: Bool
   /// The capability bounding set, which limits what root can do.
-  package var bounds = Capabilities.all
+  package var boundingSet = Capabilities.all
   /// The permission bits that are cleared on new files.
   package var umask: UInt16 = 0o022
 
@@ -150,10 +150,12 @@ package struct FileUser: Hashable, Sendable {
     /// To write a file, or create and remove entries in a folder.
     case write = 2
     /// To execute a file, or search a folder.
-    case pass = 1
+    case execute = 1
   }
 
-  package func has(_ capability: Capabilities) -> Bool { mayAll && bounds.contains(capability) }
+  package func has(_ capability: Capabilities) -> Bool {
+    mayAll && boundingSet.contains(capability)
+  }
 
   /// True when the user has the owner's rights, such as changing the mode.
   package func owns(_ node: FileNode) -> Bool { has(.fowner) || node.user == user }
@@ -161,7 +163,7 @@ package struct FileUser: Hashable, Sendable {
   /// True when the mode allows an access; root may do anything except run a file without any
   /// execute bit.
   package func may(_ access: Access, _ node: FileNode) -> Bool {
-    if has(.dacOverride) { return access != .pass || node.isFolder || node.mode & 0o111 != 0 }
+    if has(.dacOverride) { return access != .execute || node.isFolder || node.mode & 0o111 != 0 }
     // Only one class applies: owner, group or others.
     let shift: UInt16 =
       if node.user == user {

@@ -11,7 +11,7 @@ extension FileView {
   package func write(
     _ path: String, content: FileNode.Content, _ disks: Disks, as user: FileUser, time: Int64
   ) throws(FileProblem) -> FileChange {
-    let destination = try place(for: path, disks, as: user)
+    let destination = try writeTarget(for: path, disks, as: user)
     // A mount with a size, such as a tmpfs, can fill up.
     if let mount = mount(of: path), let size = mount.size,
       mount.used(disks) + Int64(FileNode(content).size - (destination.old?.fileSize ?? 0)) > size
@@ -34,7 +34,7 @@ extension FileView {
   package func make(
     _ content: FileNode.Content, at path: String, _ disks: Disks, as user: FileUser, time: Int64
   ) throws(FileProblem) -> FileChange {
-    let destination = try place(for: path, disks, as: user, followsLast: false)
+    let destination = try writeTarget(for: path, disks, as: user, followsLast: false)
     guard destination.old == nil else { throw .exists }
     return .set(
       destination.spot, .node(try newNode(content, in: destination.folder, as: user, time: time)))
@@ -44,7 +44,7 @@ extension FileView {
   package func remove(
     _ path: String, _ disks: Disks, as user: FileUser
   ) throws(FileProblem) -> FileChange {
-    let destination = try place(for: path, disks, as: user, followsLast: false)
+    let destination = try writeTarget(for: path, disks, as: user, followsLast: false)
     guard let old = destination.old else { throw .missing }
     guard user.may(.write, destination.folder) else { throw .denied }
     // In a sticky folder only the owner of an entry or of the folder may remove the entry.
@@ -58,7 +58,7 @@ extension FileView {
   package func change(
     _ path: String, _ disks: Disks, as user: FileUser, _ update: (inout FileNode) -> Void
   ) throws(FileProblem) -> FileChange {
-    let destination = try place(for: path, disks, as: user)
+    let destination = try writeTarget(for: path, disks, as: user)
     guard var node = destination.old else { throw .missing }
     let old = node
     update(&node)

@@ -113,7 +113,7 @@ package struct FileView: Sendable {
     var node = node(at: "/", disks) ?? .folder
     while let part = rest.popLast() {
       guard node.isFolder else { throw .notFolder }
-      guard user.may(.pass, node) else { throw .denied }
+      guard user.may(.execute, node) else { throw .denied }
       if part == "." { continue }
       if part == ".." {
         current = FilePath.absolute("..", in: current)
@@ -156,7 +156,7 @@ package struct FileView: Sendable {
   ///
   /// - Parameter links: the number of symbolic links that were followed so far.
   /// - Returns: the resolved path, its location on a disk, the existing node and the parent folder.
-  package func place(
+  package func writeTarget(
     for path: String, _ disks: Disks, as user: FileUser = .root, followsLast: Bool = true,
     links: Int = 0
   ) throws(FileProblem) -> (path: String, spot: FileLocation, old: FileNode?, folder: FileNode) {
@@ -166,12 +166,12 @@ package struct FileView: Sendable {
     let (folder, name) = FilePath.split(path)
     let parent = try find(folder.isEmpty ? "/" : folder, disks, as: user)
     guard parent.node.isFolder else { throw .notFolder }
-    guard user.may(.pass, parent.node) else { throw .denied }
+    guard user.may(.execute, parent.node) else { throw .denied }
     let resolved = FilePath.absolute(name, in: parent.path)
     let old = node(at: resolved, disks)
     if followsLast, let target = old?.target {
       guard links < 40 else { throw .loop }
-      return try place(
+      return try writeTarget(
         for: FilePath.absolute(target, in: parent.path), disks, as: user, links: links + 1)
     }
     guard let mount = mount(of: resolved), let disk = mount.disk, !mount.isReadOnly else {

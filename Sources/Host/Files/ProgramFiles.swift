@@ -63,13 +63,15 @@ package struct ProgramFiles: Sendable {
   }
 
   /// Changes the owner recursively, like `chown -R`. Symbolic links are skipped.
-  package mutating func give(_ path: String, to owner: FileUser) throws(FileProblem) {
+  package mutating func changeOwner(_ path: String, to owner: FileUser) throws(FileProblem) {
     let node = try view.find(path, disks, as: user, followsLast: false).node
     if node.target != nil { return }
     if node.user != owner.user {
       make(try view.change(path, disks, as: user) { $0.user = owner.user })
     }
-    for name in node.isFolder ? try names(in: path) : [] { try give(path + "/" + name, to: owner) }
+    for name in node.isFolder ? try names(in: path) : [] {
+      try changeOwner(path + "/" + name, to: owner)
+    }
   }
 
   package mutating func remove(_ path: String) throws(FileProblem) {

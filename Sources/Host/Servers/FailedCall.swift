@@ -53,7 +53,7 @@ extension ServerHost {
   }
 
   /// Records a missing or inaccessible file as the reason for the exit that follows.
-  mutating func miss(_ path: String) {
+  mutating func failToOpen(_ path: String) {
     let problem: FileProblem =
       if files.isDenied(path) {
         .denied

@@ -6,19 +6,19 @@ package struct FileSearch: Sendable {
 
   package let kind: Kind
   /// The files and directories that it opens. The last is the usual place for a user's file.
-  package let places: [String]
+  package let paths: [String]
   /// True if a path looks like a file of this kind, even when it is in the wrong place.
-  package let wants: @Sendable (String) -> Bool
+  package let matches: @Sendable (String) -> Bool
 
   static func pages(in roots: [String]) -> FileSearch {
-    FileSearch(kind: .pages, places: roots) {
+    FileSearch(kind: .pages, paths: roots) {
       [".html", ".htm", ".php"].contains(where: $0.hasSuffix)
     }
   }
 
   /// - Parameter folders: where the server's distributions keep configuration.
   static func configuration(_ files: [String], folders: [String]) -> FileSearch {
-    FileSearch(kind: .configuration, places: files) { path in
+    FileSearch(kind: .configuration, paths: files) { path in
       let name: String = FilePath.split(path).name
       return files.contains { FilePath.split($0).name == name }
         || folders.contains { FilePath.isWithin(path, $0) }
@@ -37,7 +37,7 @@ extension Server {
       return (self as? any FileReadingServer)?.fileSearches ?? []
     }
     return [
-      FileSearch(kind: .scripts, places: ["/docker-entrypoint-initdb.d"]) { $0.hasSuffix(".sql") }
+      FileSearch(kind: .scripts, paths: ["/docker-entrypoint-initdb.d"]) { $0.hasSuffix(".sql") }
     ]
   }
 }

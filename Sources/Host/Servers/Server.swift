@@ -33,7 +33,7 @@ package protocol Server: Sendable {
   mutating func wake(_ host: inout ServerHost) throws(ServerHalt)
 
   /// The command lines that `ps` shows, main process first: `nginx: master process nginx`.
-  func titles(_ arguments: [String]) -> [String]
+  func processTitles(_ arguments: [String]) -> [String]
 
   /// The DNS results from startup that the real program would keep using.
   var resolvedNames: [String: [String]] { get }
@@ -48,7 +48,7 @@ package protocol Server: Sendable {
   var workerUser: Int64 { get }
 
   /// True when a request can change the server's later responses: true for redis, false for nginx.
-  static var remembers: Bool { get }
+  static var isStateful: Bool { get }
 
   /// True when the server's responses need the container's files, which cost more to assemble than most responses.
   func opensFiles(at seconds: Int64) -> Bool
@@ -81,12 +81,14 @@ extension Server {
 
   package var alarm: ServerAlarm? { nil }
   package mutating func wake(_ host: inout ServerHost) throws(ServerHalt) {}
-  package func titles(_ arguments: [String]) -> [String] { [arguments.joined(separator: " ")] }
+  package func processTitles(_ arguments: [String]) -> [String] {
+    [arguments.joined(separator: " ")]
+  }
   package var resolvedNames: [String: [String]] { [:] }
   package var account: FileUser? { nil }
   package var workerGeneration: Int { 0 }
   package var workerUser: Int64 { 0 }
-  package static var remembers: Bool { false }
+  package static var isStateful: Bool { false }
   package func opensFiles(at seconds: Int64) -> Bool { true }
   package func passes(_ probe: HealthProbe, at seconds: Int64) -> Bool { false }
   package static var servesCluster: Bool { false }
@@ -162,5 +164,5 @@ package enum ServerAnswer: Hashable, Sendable {
   /// The response, and whether the server then closes the connection.
   case bytes([UInt8], closes: Bool)
   /// The request is incomplete. The server is called again with these bytes and those that follow.
-  case more
+  case incomplete
 }

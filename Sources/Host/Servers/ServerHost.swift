@@ -29,7 +29,7 @@ package struct ServerHost: Sendable {
   private let portsInUse: [UInt16]
   /// True if the image's entrypoint script starts the server; false if a pod's `command` replaces
   /// the script.
-  package var isFromScript = false
+  package var isFromEntrypoint = false
   /// True if the server is PID 1 of its container. Set only while it handles a signal.
   package var isFirstProcess: Bool = false
   /// False while an older transcript replays: a server then starts at once and checks fewer settings.
@@ -45,7 +45,7 @@ package struct ServerHost: Sendable {
   /// as `nginx -s reload` does.
   package private(set) var signals: [String] = []
   /// The server's output in this call, in order: its container's log.
-  package private(set) var log: [LogPiece] = []
+  package private(set) var log: [LogEntry] = []
   package private(set) var limitations: [Limitation] = []
   /// Why the server exits. It is set only where the server gives up, so never for an error that it handles.
   package var failure: FailedCall?
@@ -64,9 +64,9 @@ package struct ServerHost: Sendable {
   /// The number of `answers` that this run has consumed.
   private var responsesUsed = 0
   /// The request to another machine that the server is waiting on.
-  package private(set) var question: UpstreamRequest?
+  package private(set) var pendingRequest: UpstreamRequest?
 
-  package struct LogPiece: Hashable, Sendable {
+  package struct LogEntry: Hashable, Sendable {
     package let text: String
     package let isError: Bool
 
@@ -98,7 +98,7 @@ package struct ServerHost: Sendable {
 
   /// Writes to standard output or standard error.
   package mutating func print(_ text: String, terminator: String = "\n", isError: Bool = false) {
-    log.append(LogPiece(text: text + terminator, isError: isError))
+    log.append(LogEntry(text: text + terminator, isError: isError))
   }
 
   /// Reports a limitation, which the tutor shows as a note outside the log. Nil is ignored.
@@ -191,7 +191,7 @@ package struct ServerHost: Sendable {
 
   /// Handles a signal like an interpreter without a SIGTERM handler. The kernel drops an unhandled
   /// SIGTERM for PID 1.
-  func takeUnhandled(_ signal: String) throws(ServerHalt) {
+  func applyDefaultAction(_ signal: String) throws(ServerHalt) {
     if signal == "TERM", !isFirstProcess { throw .exit(143) }
     if signal == "INT" || signal == "QUIT" { throw .exit(0) }
   }
@@ -217,12 +217,12 @@ package struct ServerHost: Sendable {
   /// Simulates the part of an entrypoint script that runs as root: it makes an account the owner of
   /// the data folder and switches to that account, as `gosu` does. Returns nil if the user does not
   /// change.
-  mutating func stepDown(to name: String, owning folder: String) -> FileUser? {
-    guard isFromScript, files.user.has(.setuid), var account = files.account(name) else {
+  mutating func dropPrivileges(to name: String, owning folder: String) -> FileUser? {
+    guard isFromEntrypoint, files.user.has(.setuid), var account = files.account(name) else {
       return nil
     }
     files.makeFolders(folder)
-    try? files.give(folder, to: account)
+    try? files.changeOwner(folder, to: account)
     account.umask = 0o077
     files.user = account
     return account
@@ -250,7 +250,7 @@ package struct ServerHost: Sendable {
       responsesUsed += 1
       return answers[responsesUsed - 1]
     }
-    self.question = question
+    self.pendingRequest = question
     throw .waiting
   }
 }
@@ -272,5 +272,5 @@ package enum UpstreamResponse: Hashable, Sendable {
   /// The peer does not support TLS.
   case notSecure
   /// The calling server has reached its limit of open connections.
-  case noRoom
+  case tooManyConnections
 }

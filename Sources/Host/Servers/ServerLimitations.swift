@@ -21,7 +21,7 @@ package enum ServerLimitations {
 
   /// The note for a statement that has failed; nil if it is simple enough for the failure to be real.
   static func limitation(of statement: String, isUnsupported: Bool) -> Limitation? {
-    let names: [String] = (SQLWord.read(statement, isMySQL: false) ?? []).compactMap { word in
+    let names: [String] = (SQLToken.read(statement, isMySQL: false) ?? []).compactMap { word in
       if case .name(let name) = word { name.uppercased() } else { nil }
     }
     if let known = names.lazy.compactMap({ sql[$0] }).first { return known }

@@ -31,7 +31,7 @@ public enum Checksum {
   }
 
   /// Verifies a range that includes its checksum field.
-  @inlinable public static func holds(
+  @inlinable public static func isValid(
     _ bytes: [UInt8], _ range: Range<Int>, start: UInt64 = 0
   ) -> Bool {
     fold(sum(bytes, range, start: start)) == 0xFFFF

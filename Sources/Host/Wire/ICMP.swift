@@ -32,7 +32,7 @@ public enum ICMP {
     /// The next hop's MTU in a fragmentation-needed message.
     public var mtu: UInt16 { sequence }
     public var payload: Range<Int> { start + 8..<end }
-    public var isChecksumValid: Bool { Checksum.holds(bytes, start..<end) }
+    public var isChecksumValid: Bool { Checksum.isValid(bytes, start..<end) }
     /// True when the message is an error about a packet that it quotes.
     public var isError: Bool { [3, 4, 5, 11, 12].contains(type) }
     public var isEcho: Bool { type == 0 || type == 8 }

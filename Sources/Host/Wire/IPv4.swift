@@ -43,7 +43,7 @@ public enum IPv4 {
     public var header: Range<Int> { start..<start + headerLength }
     public var payload: Range<Int> { start + headerLength..<start + totalLength }
     public var options: Range<Int> { start + 20..<start + headerLength }
-    public var isChecksumValid: Bool { Checksum.holds(bytes, header) }
+    public var isChecksumValid: Bool { Checksum.isValid(bytes, header) }
   }
 
   /// The fields of a header. The lengths and the checksum are computed when it is encoded.

@@ -47,7 +47,7 @@ public enum TCP {
     public var payload: Range<Int> { start + headerLength..<end }
 
     public func isChecksumValid(from source: IPv4Address, to destination: IPv4Address) -> Bool {
-      Checksum.holds(
+      Checksum.isValid(
         bytes, start..<end,
         start: Checksum.pseudoHeader(source, destination, IPv4.tcp, length: end - start))
     }

@@ -128,7 +128,7 @@ public struct Tcpdump: Sendable {
   private func icmp(_ bytes: [UInt8], _ range: Range<Int>) -> String {
     guard let view = try? ICMP.View(bytes, range) else { return "[|icmp]" }
     let length = ", length \(range.count)"
-    let quoted = try? Quoted(bytes, view.payload)
+    let quoted = try? QuotedPacket(bytes, view.payload)
     let target = quoted.map { "\($0.destination)" } ?? "[|icmp]"
     switch (view.type, view.code) {
     case (0, _), (8, _):
@@ -177,7 +177,7 @@ public struct Tcpdump: Sendable {
 }
 
 /// The start of the original packet inside an ICMP error: its IP header and eight more bytes.
-public struct Quoted: Hashable, Sendable {
+public struct QuotedPacket: Hashable, Sendable {
   public let source: IPv4Address
   public let destination: IPv4Address
   public let kind: UInt8

@@ -25,7 +25,7 @@ public enum UDP {
     /// A checksum of zero means that there is none.
     public func isChecksumValid(from source: IPv4Address, to destination: IPv4Address) -> Bool {
       checksum == 0
-        || Checksum.holds(
+        || Checksum.isValid(
           bytes, start..<start + length,
           start: Checksum.pseudoHeader(source, destination, IPv4.udp, length: length))
     }

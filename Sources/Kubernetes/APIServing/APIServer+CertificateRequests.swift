@@ -9,7 +9,7 @@ import Tree
 // (`pkg/registry/certificates/certificates`).
 extension APIServer {
   /// Records the authenticated user in the spec, overriding what the client sent. Rejects an invalid signing request.
-  func asked(_ record: any Record, by user: User) throws(Status) -> any Record {
+  func withRequester(_ record: any Record, by user: User) throws(Status) -> any Record {
     guard let request = record as? Object<CertificateSigningRequest> else { return record }
     try Self.check(request)
     var body = request.body
@@ -57,7 +57,7 @@ extension APIServer {
 
   /// Applies a write to the `approval` subresource, which may change only the conditions, and may
   /// not remove a decision.
-  func decided(
+  func withApproval(
     _ new: any Record, old: any Record, by user: User, _ moment: Moment
   ) throws(Status) -> any Record {
     guard let new = new as? Object<CertificateSigningRequest>,

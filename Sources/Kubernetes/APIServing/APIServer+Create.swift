@@ -21,7 +21,7 @@ extension APIServer {
     }
     if request.kind == Catalog.bindings { return try bindByName(request, moment) }
     if type.resource.verbs == ["create"] { return try review(request, moment) }
-    if request.kind == Catalog.pods { try checkRoom() }
+    if request.kind == Catalog.pods { try checkPodLimit() }
     var warnings: [String] = []
     var record = try decode(request, &warnings)
     record = try withNamespace(record, request, type)
@@ -41,7 +41,7 @@ extension APIServer {
     record = try withIdentity(record, request, moment)
     record = type.preparedForCreate(record)
     if request.kind == Catalog.certificateRequests {
-      record = try asked(record, by: request.user)
+      record = try withRequester(record, by: request.user)
     }
     var errors = newErrors()
     MetadataRules.validate(record.metadata, type.resource, type.nameRule, &errors)
@@ -64,7 +64,7 @@ extension APIServer {
       }
       throw status
     }
-    kindCreated(written, moment)
+    afterCreate(written, moment)
     var response = Response(.record(written), warnings: warnings)
     response.isCreated = true
     return response

@@ -81,7 +81,7 @@ extension APIServer {
       new = Object(metadata, body)
     }
     let marked = commit(new, request.kind, moment)
-    kindChanged(marked, moment)
+    afterUpdate(marked, moment)
     return marked
   }
 

@@ -12,7 +12,7 @@ extension APIServer {
       return [
         "kind": "APIVersions", "versions": ["v1"],
         "serverAddressByClientCIDRs": [
-          ["clientCIDR": "0.0.0.0/0", "serverAddress": .string(ownAddress)]
+          ["clientCIDR": "0.0.0.0/0", "serverAddress": .string(advertisedAddress)]
         ],
       ]
     case ("api"?, 2): return resourceList("", parts[1])
@@ -31,7 +31,7 @@ extension APIServer {
   }
 
   /// The API server's advertised address and port, from the endpoints of the `kubernetes` Service.
-  var ownAddress: String {
+  var advertisedAddress: String {
     let endpoints = store.get(Endpoints.self, ObjectKey("default", "kubernetes"))
     let subset = endpoints?.body.subsets.first
     let address = subset?.addresses.first?.ip ?? "127.0.0.1"

@@ -7,7 +7,7 @@ import Tree
 extension APIServer {
   /// Returns the old pod with the new one's ephemeral containers. Containers may be added, but not
   /// changed or removed.
-  func debugged(_ new: any Record, old: any Record) throws(Status) -> any Record {
+  func withEphemeralContainers(_ new: any Record, old: any Record) throws(Status) -> any Record {
     guard let new = new as? Object<Pod>, let old = old as? Object<Pod> else { return old }
     var spec = old.spec
     var list: [Value] = []

@@ -41,7 +41,7 @@ extension APIServer {
   /// The OpenID discovery document of the ServiceAccount issuer (`pkg/serviceaccount/openidmetadata.go`).
   private var issuerDocument: String {
     """
-    {"issuer":"\(ServiceAccountToken.audience)","jwks_uri":"https://\(ownAddress)/openid/v1/jwks",\
+    {"issuer":"\(ServiceAccountToken.audience)","jwks_uri":"https://\(advertisedAddress)/openid/v1/jwks",\
     "response_types_supported":["id_token"],"subject_types_supported":["public"],\
     "id_token_signing_alg_values_supported":["RS256"]}
     """

@@ -7,27 +7,27 @@ import Store
 extension APIServer {
   /// The pod limit: the nodes' capacity plus 3,000 pending pods, capped somewhat above the 150,000 that Kubernetes is
   /// designed for.
-  package var podRoom: Int { min(200_000, 3_000 + 110 * store.tables[Catalog.nodes].count) }
+  package var podLimit: Int { min(200_000, 3_000 + 110 * store.tables[Catalog.nodes].count) }
 
-  func checkRoom() throws(Status) {
+  func checkPodLimit() throws(Status) {
     let count = store.tables[Catalog.pods].count
-    guard count >= podRoom else { return }
+    guard count >= podLimit else { return }
     throw .forbidden(
       Pod.resource, "",
-      "this world of kubestep holds \(podRoom) pods, and so many are there: scale something down, or start a world with more nodes"
+      "this world of kubestep holds \(podLimit) pods, and so many are there: scale something down, or start a world with more nodes"
     )
   }
 
   /// The warning for a workload whose desired replicas exceed the pod limit; it says how many pods will be created.
-  func roomWarning(_ request: Request, _ response: Response) -> String? {
-    guard !request.client.isProgramOfCluster, request.verb != .get, request.verb != .delete,
+  func podLimitWarning(_ request: Request, _ response: Response) -> String? {
+    guard !request.client.isClusterComponent, request.verb != .get, request.verb != .delete,
       response.failure == nil, Self.workloadKinds.contains(request.kind)
     else { return nil }
     let name = request.name.isEmpty ? response.record?.name ?? "" : request.name
     let record = store.get(request.kind, ObjectKey(request.namespace, name))
-    guard let desired = Self.desiredPods(of: record), desired > podRoom else { return nil }
+    guard let desired = Self.desiredPods(of: record), desired > podLimit else { return nil }
     return
-      "this world of kubestep holds \(podRoom) pods; of the \(desired) that are asked for no more are made"
+      "this world of kubestep holds \(podLimit) pods; of the \(desired) that are asked for no more are made"
   }
 
   private static let workloadKinds = [

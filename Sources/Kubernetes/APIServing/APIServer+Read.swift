@@ -137,7 +137,7 @@ extension APIServer {
 
   mutating func watch(_ request: Request) throws(Status) -> Response {
     let selection = try selection(of: request)
-    if let since = Int64(request.resourceVersion), since > 0, !request.client.isProgramOfCluster {
+    if let since = Int64(request.resourceVersion), since > 0, !request.client.isClusterComponent {
       // Called only to fail if the revision has been compacted.
       _ = try backlog(of: request)
     }
@@ -163,7 +163,7 @@ extension APIServer {
         return (event.type, event.record, event.revision)
       }
     } catch {
-      throw Status(410, "Expired", "too old resource version: \(error.asked) (\(error.oldest))")
+      throw Status(410, "Expired", "too old resource version: \(error.requested) (\(error.oldest))")
     }
   }
 }

@@ -67,7 +67,7 @@ extension APIServer {
 
   /// The warnings about APIs and fields that this release deprecates.
   func deprecations(_ request: Request, _ response: Response) -> [String] {
-    if request.client.isProgramOfCluster { return [] }
+    if request.client.isClusterComponent { return [] }
     if types[request.kind].resource === Endpoints.resource, release.has(.warningOnEndpoints) {
       return ["v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"]
     }

@@ -11,7 +11,7 @@ extension APIServer {
     refusal: (String) -> Status
   ) throws(Status) -> any Record {
     // Components write only known fields, so skip the check for them.
-    guard !request.client.isProgramOfCluster || request.fieldValidation == .strict,
+    guard !request.client.isClusterComponent || request.fieldValidation == .strict,
       case .object(var members) = tree
     else {
       return record
@@ -42,10 +42,10 @@ extension APIServer {
     guard let shape = OlderVersion.structure(version, of: kind)?["spec"]?.shape,
       let spec = tree["spec"]
     else { return tree }
-    if let target = spec[OlderVersion.share], target.int == nil, !target.isNull {
+    if let target = spec[OlderVersion.cpuTargetField], target.int == nil, !target.isNull {
       var failure = DecodingFailure(found: target, expected: .int32)
       failure.owner = kind + "Spec"
-      failure.path = ["spec", OlderVersion.share]
+      failure.path = ["spec", OlderVersion.cpuTargetField]
       throw refusal(failure.message)
     }
     try report(unknown: shape.unknownFields(in: spec, at: "spec"), request, &warnings, refusal)

@@ -21,7 +21,7 @@ extension APIServer {
     let type = types[request.kind]
     let key = ObjectKey(request.namespace, request.name)
     guard let old = read(request.kind, key) else {
-      if !request.client.isProgramOfCluster, !record.uid.isEmpty, checksUIDOfAbsent(type.resource) {
+      if !request.client.isClusterComponent, !record.uid.isEmpty, checksUIDOfAbsent(type.resource) {
         throw Self.uidConflict(record, found: "", request, type.resource)
       }
       throw .notFound(type.resource, request.name)
@@ -46,10 +46,10 @@ extension APIServer {
       _ = try deleteCollection(
         Request(.deletecollection, Catalog.events, namespace: request.name), moment)
     case "finalize": break
-    case "ephemeralcontainers": new = try debugged(new, old: old)
+    case "ephemeralcontainers": new = try withEphemeralContainers(new, old: old)
     case "resize" where release.has(.inPlaceResize):
       new = try resized(new, old: old, request, moment)
-    case "approval": new = try decided(new, old: old, by: request.user, moment)
+    case "approval": new = try withApproval(new, old: old, by: request.user, moment)
     default:
       new = type.withDefaults(new)
       new = ServiceAllocator.keepingAllocations(new, old: old)
@@ -69,7 +69,7 @@ extension APIServer {
     new = tracked(new, old: old, request, moment)
     if type.isSame(new, old), hasSameManagers(new, old) { return Response(.record(old)) }
     let written = commit(new, request.kind, moment)
-    kindChanged(written, moment)
+    afterUpdate(written, moment)
     return Response(.record(written))
   }
 
@@ -104,7 +104,7 @@ extension APIServer {
     MetadataRules.validate(new.metadata, type.resource, type.nameRule, &errors)
     MetadataRules.validateUpdate(new.metadata, old.metadata, &errors)
     func checkChanges() {
-      let start: Int = errors.complaints.count
+      let start: Int = errors.entries.count
       type.validateUpdate(new, old: old, &errors)
       errors.note(.immutable(except: []), from: start)
     }
@@ -192,7 +192,7 @@ extension APIServer {
     let last = store.delete(kind, key, at: moment.now, cause: moment.cause)
     if let last {
       services.release(last)
-      kindDeleted(last, moment)
+      afterDelete(last, moment)
       restoreSystemObject(last, kind, moment)
     }
     return last

@@ -24,7 +24,7 @@ extension APIServer {
   func validateValues(
     of record: any Record, old: (any Record)?, _ request: Request, _ errors: inout FieldErrors
   ) {
-    guard refusesInvalidValues, !request.client.isProgramOfCluster else { return }
+    guard refusesInvalidValues, !request.client.isClusterComponent else { return }
     let type: any KindType = types[request.kind]
     let existing: FieldErrors = old.map { invalidValues(in: $0, type) } ?? FieldErrors()
     errors.append(invalidValues(in: record, type), except: existing)

@@ -51,7 +51,7 @@ package struct APIServer: Sendable {
   package private(set) var denials = PagedDictionary<String, (Request, Response, EventID?)>()
   package var random: Random
   /// The Kubernetes release that the API server runs.
-  package var release = Release.usual
+  package var release = Release.defaultRelease
   /// True if a write that breaks the `ValueRules` is refused.
   package var refusesInvalidValues: Bool = false
 
@@ -102,7 +102,7 @@ package struct APIServer: Sendable {
     } catch {
       return Response(.failure(error))
     }
-    let isFromCommand = !request.client.isProgramOfCluster
+    let isFromCommand = !request.client.isClusterComponent
     let isUpdate = request.verb == .update || request.verb == .patch
     let before =
       isFromCommand && isUpdate
@@ -119,7 +119,7 @@ package struct APIServer: Sendable {
       response.warnings.insert(warning, at: 0)
     }
     response.warnings += deprecations(request, response)
-    if let warning = roomWarning(request, response) { response.warnings.append(warning) }
+    if let warning = podLimitWarning(request, response) { response.warnings.append(warning) }
     return request.kind == Catalog.autoscalers ? inRequestedVersion(response, request) : response
   }
 

@@ -30,7 +30,7 @@ package struct ControlPlaneHealth: Sendable {
   }
 
   /// The duration of a component's health check in microseconds; of all checks when no name is given.
-  package func patience(with name: String) -> Int64 {
+  package func checkDuration(with name: String) -> Int64 {
     if !hasStore, name.isEmpty || name == Self.store { return 20_000_000 }
     let waits = Self.parts.contains { hung.contains($0.component) && [$0.name, ""].contains(name) }
     return waits ? 10_000_000 : 0

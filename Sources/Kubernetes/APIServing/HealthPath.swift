@@ -60,7 +60,7 @@ package struct HealthPath {
   }
 
   /// The time in microseconds until the checks of an unresponsive store have timed out.
-  package var patience: Int64 { Int64(storeChecks.count) * 2_000_000 }
+  package var storeTimeout: Int64 { Int64(storeChecks.count) * 2_000_000 }
 
   /// The response text, and whether all checks passed.
   func answer(hasStore: Bool) -> (text: String, isHealthy: Bool) {

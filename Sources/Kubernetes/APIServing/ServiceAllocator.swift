@@ -15,8 +15,8 @@ package struct ServiceAllocator: Sendable {
   private var addresses = Set<UInt32>()
   private var ports = Set<Int32>()
   /// `--service-node-port-range`.
-  package var nodePorts = Self.usualNodePorts
-  package static let usualNodePorts: ClosedRange<Int32> = 30000...32767
+  package var nodePorts = Self.defaultNodePorts
+  package static let defaultNodePorts: ClosedRange<Int32> = 30000...32767
   private var random = Random(seed: 0x5EED)
 
   package init(range: String) {
@@ -44,7 +44,7 @@ package struct ServiceAllocator: Sendable {
 
   /// The Service with its missing addresses and ports allocated; throws when a requested one is not available.
   package mutating func allocate(
-    for record: any Record, old: (any Record)?, release: Release = .usual
+    for record: any Record, old: (any Record)?, release: Release = .defaultRelease
   ) throws(Status)
     -> any Record
   {

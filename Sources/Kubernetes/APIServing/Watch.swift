@@ -52,7 +52,7 @@ package final class Watch: Sendable {
   package func event(for change: Change, in store: borrowing Store) -> WatchEvent? {
     // The store keeps the removal of the last finalizer for `changes` and `why`. A real server writes only the
     // deletion, so its event has the object as it was before that update.
-    if !client.isProgramOfCluster, change.record.isFinalized {
+    if !client.isClusterComponent, change.record.isFinalized {
       guard change.new == nil else { return nil }
       if let last = store.change(change.revision - 1)?.old, last.uid == change.record.uid {
         guard selection.matches(last) else { return nil }

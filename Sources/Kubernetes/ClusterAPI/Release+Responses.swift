@@ -5,7 +5,7 @@ import Tree
 extension Release {
   /// A response as this release's API server sends it.
   public func adjusted(_ response: Response, to request: Request) -> Response {
-    guard minor > Self.usual.minor else { return response }
+    guard minor > Self.defaultRelease.minor else { return response }
     var response: Response = response
     if case .table(let table) = response.body, request.subresource != "scale" {
       response.body = .table(

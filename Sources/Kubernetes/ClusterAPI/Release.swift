@@ -6,14 +6,14 @@ public struct Release: Hashable, Comparable, Sendable {
   public let patch: Int
 
   /// The default release, for a world that does not specify one.
-  public static let usual = Release(minor: 32, patch: 13)
+  public static let defaultRelease = Release(minor: 32, patch: 13)
   /// The last patch release of each series (minor version), oldest first.
   public static let last: [Release] = [
     (28, 15), (29, 15), (30, 14), (31, 14), (32, 13), (33, 9), (34, 5), (35, 7), (36, 3),
   ].map { Release(minor: $0, patch: $1) }
   /// The releases that a world can start with, oldest first.
-  public static let supported: [Release] = last.filter { $0 >= usual }
-  public static let newest: Release = supported.last ?? usual
+  public static let supported: [Release] = last.filter { $0 >= defaultRelease }
+  public static let newest: Release = supported.last ?? defaultRelease
   /// `1.32, 1.33, …`, for messages.
   public static var supportedNames: String { supported.map(\.name).joined(separator: ", ") }
 
@@ -50,7 +50,7 @@ public struct Release: Hashable, Comparable, Sendable {
   public var name: String { "1.\(minor)" }
   /// The release in `stable.txt`, as seen from a world of this release. Worlds of 1.32 keep the
   /// value that their transcripts have recorded.
-  public var stable: Release { self == .usual ? Release(minor: 34, patch: 5) : .newest }
+  public var stable: Release { self == .defaultRelease ? Release(minor: 34, patch: 5) : .newest }
   /// `v1.32`.
   public var series: String { "v1.\(minor)" }
   /// The last release of the same series.

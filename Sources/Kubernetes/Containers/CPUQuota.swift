@@ -13,7 +13,7 @@ package struct CPUQuota: Hashable, Sendable {
   package private(set) var busyUntil: Int64 = 0
   private var periodStart: Int64 = 0
   private var usedOfPeriod: Int64 = 0
-  /// The value of `total` at the last call to `news`.
+  /// The value of `total` at the last call to `takeNewUsage`.
   private var reportedTotal: Int64 = 0
   /// The index of the latest sampling window with any work, and the CPU time used in that window
   /// and the previous one.
@@ -74,7 +74,7 @@ package struct CPUQuota: Hashable, Sendable {
   }
 
   /// Returns the CPU time used since the previous call.
-  package mutating func news() -> Int64 {
+  package mutating func takeNewUsage() -> Int64 {
     defer { reportedTotal = total }
     return total - reportedTotal
   }

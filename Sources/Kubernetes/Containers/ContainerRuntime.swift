@@ -20,7 +20,7 @@ package struct ContainerRuntime: Sendable {
   /// Increases with every change to `servers` or `sharedServers`.
   package private(set) var serverChangeCount: Int = 0
   /// The CPU time of containers whose servers have done work.
-  package var cpuShares: [ProcessContext.Place: CPUQuota] = [:]
+  package var cpuQuotas: [ProcessContext.Place: CPUQuota] = [:]
   package var logs = PagedDictionary<ProcessContext.Place, ContainerLog>()
   package var notes = PagedDictionary<ProcessContext.Place, ContainerNotes>()
   /// The files that recently removed containers had written, oldest first.

@@ -20,7 +20,7 @@ package struct ContainerSpec: Sendable {
   package var script = ""
   package var variables = StringMap()
   /// The working directory.
-  package var folder = "/"
+  package var workingDirectory = "/"
   package var user = FileUser.root
   package var hostName = ""
   package var address = ""

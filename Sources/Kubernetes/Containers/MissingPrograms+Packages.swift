@@ -49,7 +49,7 @@ extension MissingPrograms {
     let name: String = isStandard ? FilePath.split(program).name : program
     if let note = limitation(name, on: image.base) { return note }
     if companions(of: name, on: image.base).contains(where: {
-      image.brings($0) || search?.file($0) != nil
+      image.includesProgram($0) || search?.file($0) != nil
     }) {
       return installed(name)
     }

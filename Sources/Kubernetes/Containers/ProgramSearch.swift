@@ -4,14 +4,14 @@ import Files
 package struct ProgramSearch {
   package let view: FileView
   package let disks: Disks
-  package let folder: String
+  package let workingDirectory: String
   package let searchPath: String
   package let image: Image?
 
   package init(view: FileView, disks: Disks, folder: String, searchPath: String, image: Image?) {
     self.view = view
     self.disks = disks
-    self.folder = folder
+    self.workingDirectory = folder
     self.searchPath = searchPath
     self.image = image
   }
@@ -28,7 +28,7 @@ package struct ProgramSearch {
   /// The file that a program's name or path refers to.
   func file(_ program: String) -> (path: String, node: FileNode)? {
     for path in candidates(program) {
-      let found = try? view.find(FilePath.absolute(path, in: folder), disks)
+      let found = try? view.find(FilePath.absolute(path, in: workingDirectory), disks)
       if let node = found?.node, node.isFile { return (path, node) }
     }
     return nil
@@ -40,7 +40,7 @@ package struct ProgramSearch {
     guard let image, file(program) == nil else { return false }
     let layer: FileTree = image.layer
     for path in candidates(program) {
-      switch layer[FilePath.absolute(path, in: folder)] {
+      switch layer[FilePath.absolute(path, in: workingDirectory)] {
       case .hidden?: return true
       case .node(let node)? where !node.isFolder: return true
       default: continue

@@ -9,7 +9,7 @@ package struct RunningServer: Sendable {
   /// The command line. The first element is the program.
   package let arguments: [String]
   /// The working directory.
-  package let folder: String
+  package let workingDirectory: String
   package var ports: [UInt16]
   /// The addresses of those ports that are not bound to 0.0.0.0.
   package var bindings: [SocketAddress] = []
@@ -34,7 +34,7 @@ package struct RunningServer: Sendable {
   package struct Initialization: Sendable {
     package let end: Instant
     package let ports: [UInt16]
-    package let log: [ServerHost.LogPiece]
+    package let log: [ServerHost.LogEntry]
   }
 
   package init(
@@ -43,7 +43,7 @@ package struct RunningServer: Sendable {
   ) {
     self.server = server
     self.arguments = arguments
-    self.folder = folder
+    self.workingDirectory = folder
     self.ports = ports
     self.bindings = bindings
     self.process = process
@@ -52,7 +52,7 @@ package struct RunningServer: Sendable {
   }
 
   /// Closes its ports until `end`.
-  package mutating func initialize(until end: Instant, thenLogging log: [ServerHost.LogPiece]) {
+  package mutating func initialize(until end: Instant, thenLogging log: [ServerHost.LogEntry]) {
     initialization = Initialization(end: end, ports: ports, log: log)
     ports = []
   }
@@ -106,7 +106,7 @@ package final class ServerStart: Sendable {
   package let server: RunningServer?
   /// The exit code, if the server exited.
   package let status: Int32
-  package let log: [ServerHost.LogPiece]
+  package let log: [ServerHost.LogEntry]
   /// The microseconds that the server spent waiting before it failed.
   package let waited: Int64
   /// True if other containers of the image can share this result: the server is running, and the
@@ -115,7 +115,7 @@ package final class ServerStart: Sendable {
   package let failure: FailedCall?
 
   package init(
-    server: RunningServer?, status: Int32, log: [ServerHost.LogPiece], waited: Int64 = 0,
+    server: RunningServer?, status: Int32, log: [ServerHost.LogEntry], waited: Int64 = 0,
     failure: FailedCall? = nil
   ) {
     self.failure = failure
@@ -140,7 +140,7 @@ package struct PagesServer: HTTPHandler {
     let isDefaultCommand: Bool = host.arguments == image.command
     let asksForInformation: Bool =
       image.isStandIn && ["version", "--version", "help", "--help"].contains(host.arguments.last)
-    if image.status != nil && !isDefaultCommand || asksForInformation
+    if image.exitCode != nil && !isDefaultCommand || asksForInformation
       || !image.isMainProgram(program)
     {
       host.report(ImageLimitations.program(program))
@@ -150,8 +150,8 @@ package struct PagesServer: HTTPHandler {
     if image.isStandIn { host.report(ImageLimitations.standIn(image)) }
     if image.standInCost.seconds > 0 { host.initialize(seconds: image.standInCost.seconds) }
     for port in image.ports where port > 0 { _ = host.listen(UInt16(truncatingIfNeeded: port)) }
-    for line in image.greeting.split(separator: "\n") { host.print(String(line)) }
-    if let status = image.status { throw .exit(status) }
+    for line in image.startupLog.split(separator: "\n") { host.print(String(line)) }
+    if let status = image.exitCode { throw .exit(status) }
   }
 
   package init(_ host: inout ServerHost) throws(ServerHalt) { throw .exit(127) }

@@ -44,7 +44,7 @@ package struct ClusterCache: Sendable {
     }
     let key = event.record.key
     let new = event.type == .deleted ? nil : event.record
-    guard let (slot, old) = tables[event.kind].place(key, new) else { return nil }
+    guard let (slot, old) = tables[event.kind].update(key, new) else { return nil }
     index(event.kind, slot, old: old, new: new)
     if event.kind == Catalog.pods { indexStray(key, old: old, new: new) }
     return old

@@ -18,7 +18,7 @@ extension ControllerManager {
     _ kind: Int, old: (any Record)?, new: (any Record)?, _ now: Instant
   ) -> [Route] {
     guard let record = new ?? old else { return [] }
-    var routes = garbage.observe(kind, old: old, new: new, cache)
+    var routes = garbageCollector.observe(kind, old: old, new: new, cache)
     switch kind {
     case Catalog.deployments:
       routes.append(Route(controller: .deployment, key: record.key))
@@ -42,15 +42,15 @@ extension ControllerManager {
     case Catalog.configMaps where record.name == RootCAPublisher.name && (new == nil || old != nil):
       routes.append(Route(controller: .rootCAPublisher, key: ObjectKey(record.namespace, "")))
     case Catalog.nodes:
-      nodes.observe(old as? Object<Node>, new as? Object<Node>, now)
+      nodeLifecycle.observe(old as? Object<Node>, new as? Object<Node>, now)
       routes.append(Route(controller: .nodeLifecycle, key: record.key))
       if (new as? Object<Node>)?.spec.taints.isEmpty == false { evictions.hasSeenTaint = true }
       if noExecuteTaintsDiffer(old as? Object<Node>, new as? Object<Node>) {
-        routes += evictions.podsToLookAt(on: record.name, cache)
+        routes += evictions.pods(on: record.name, cache)
           .map { Route(controller: .taintEviction, key: $0) }
       }
     case Catalog.leases:
-      nodes.observe(old as? Object<Lease>, new as? Object<Lease>, now)
+      nodeLifecycle.observe(old as? Object<Lease>, new as? Object<Lease>, now)
     default: break
     }
     addWorkloadRoutes(kind, old: old, new: new, &routes)
@@ -80,7 +80,7 @@ extension ControllerManager {
     for budget in budgetMembers.observe(old, new) {
       routes.append(Route(controller: .disruption, key: budget))
     }
-    if new != nil, !isStatusOnly(old, new), evictions.isConcerned(pod, cache) {
+    if new != nil, !isStatusOnly(old, new), evictions.isOnNoExecuteNode(pod, cache) {
       routes.append(Route(controller: .taintEviction, key: pod.key))
     }
     if new == nil, let set = pod.metadata.controllerName, set.kind == "ReplicaSet" {

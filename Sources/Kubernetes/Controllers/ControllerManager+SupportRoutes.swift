@@ -76,7 +76,7 @@ extension ControllerManager {
       if new == nil {
         routes.append(Route(controller: .podGarbageCollector, key: record.key))
       } else {
-        goneNodes.remove(record.name)
+        deletedNodes.remove(record.name)
         unknownNodes.remove(record.name)
         if let node = new as? Object<Node>, PodGarbageCollector.isOutOfService(node) {
           routes.append(Route(controller: .podGarbageCollector, key: record.key))

@@ -3,8 +3,8 @@ import Simulation
 extension ControllerManager {
   /// Applies `--node-monitor-period` and `--node-monitor-grace-period`.
   package mutating func monitorNodes(every period: Milliseconds, gracePeriod: Milliseconds) {
-    nodes.period = period
-    nodes.grace = gracePeriod
+    nodeLifecycle.period = period
+    nodeLifecycle.grace = gracePeriod
   }
 
   /// Applies the autoscaler's `-sync-period` and `-downscale-stabilization` flags.

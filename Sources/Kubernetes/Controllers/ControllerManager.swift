@@ -52,8 +52,8 @@ package struct ControllerManager: Sendable {
   var deployments = DeploymentController()
   var replicaSets = ReplicaSetController()
   var replicationControllers = ReplicaSetController()
-  var garbage = GarbageCollector()
-  var nodes = NodeLifecycleController()
+  var garbageCollector = GarbageCollector()
+  var nodeLifecycle = NodeLifecycleController()
   var evictions = TaintEvictionController()
   var daemonSets = DaemonSetController()
   var volumes = VolumeBinder()
@@ -69,12 +69,12 @@ package struct ControllerManager: Sendable {
   /// The pods that each PodDisruptionBudget selects.
   var budgetMembers = SelectorIndex()
   /// Deleted nodes whose pods the pod garbage collector deletes after its quarantine period.
-  var goneNodes = Set<String>()
+  var deletedNodes = Set<String>()
   /// Names of nonexistent nodes that pods were bound to since the last node monitor pass.
   var unknownNodes = Set<String>()
 
   /// The resource metrics API's response. The world refreshes it before each autoscaler reconcile.
-  package var metrics = MetricsAnswer.unknown
+  package var metrics = MetricsResponse.unknown
 
   private struct ReconcileKey: Hashable { let controller: Int, key: ObjectKey }
 
@@ -105,7 +105,7 @@ package struct ControllerManager: Sendable {
     if terminatedPodLimit > 0 {
       enqueue(.podGarbageCollector, PodGarbageCollector.terminatedKey, &effects)
     }
-    effects.wake(.controllerManager, .monitorNodes, after: nodes.period, background: true)
+    effects.wake(.controllerManager, .monitorNodes, after: nodeLifecycle.period, background: true)
   }
 
   package mutating func receive(_ event: WatchEvent, _ effects: inout Effects) {
@@ -181,15 +181,17 @@ package struct ControllerManager: Sendable {
       let isNew = queues[controller.rawValue].addDue(key, now: effects.now)
       if isNew { scheduleWork(controller, &effects) }
     case .monitorNodes:
-      for name in unknownNodes.subtracting(goneNodes).sorted()
+      for name in unknownNodes.subtracting(deletedNodes).sorted()
       where !disabled.contains(.podGarbageCollector) {
         enqueue(
           .podGarbageCollector, ObjectKey("", name), after: PodGarbageCollector.detectionDelay,
           background: true, &effects)
       }
       unknownNodes = []
-      for node in nodes.monitor(cache, effects.now) { enqueue(.nodeLifecycle, node, &effects) }
-      effects.wake(.controllerManager, .monitorNodes, after: nodes.period, background: true)
+      for node in nodeLifecycle.monitor(cache, effects.now) {
+        enqueue(.nodeLifecycle, node, &effects)
+      }
+      effects.wake(.controllerManager, .monitorNodes, after: nodeLifecycle.period, background: true)
     default: break
     }
   }
@@ -222,7 +224,7 @@ package struct ControllerManager: Sendable {
     var context = Reconciliation(controller, key, cache, effects.now)
     reconcile(&context)
     for note in context.notes { effects.note(note) }
-    for delay in context.later {
+    for delay in context.requeueDelays {
       enqueue(controller, key, after: delay, background: true, &effects)
     }
     for draft in context.events {
@@ -235,7 +237,7 @@ package struct ControllerManager: Sendable {
       ReconcileProgress(outstanding: context.requests.count)
     for (index, request) in context.requests.enumerated() {
       lastTicket += 1
-      let events = context.promised.filter { $0.request == index }.map(\.event)
+      let events = context.eventsOnSuccess.filter { $0.request == index }.map(\.event)
       pendingRequests[lastTicket] = PendingRequest(
         controller: controller, key: key, request: request, events: events)
       effects.send(request, Ticket(lastTicket))
@@ -247,13 +249,13 @@ package struct ControllerManager: Sendable {
     case .deployment: deployments.reconcile(&context)
     case .replicaSet: replicaSets.reconcile(&context)
     case .replicationController: replicationControllers.reconcileReplicationController(&context)
-    case .garbageCollector: garbage.reconcile(&context)
+    case .garbageCollector: garbageCollector.reconcile(&context)
     case .namespace: NamespaceController.reconcile(&context)
     case .serviceAccount: ServiceAccountController.reconcile(&context)
     case .token: TokenController.reconcile(&context)
     case .rootCAPublisher: RootCAPublisher.reconcile(&context)
     case .nodeLifecycle:
-      nodes.reconcile(evictions.podsToLookAt(on: context.key.name, cache), &context)
+      nodeLifecycle.reconcile(evictions.pods(on: context.key.name, cache), &context)
     case .taintEviction: evictions.reconcile(&context)
     case .endpoints:
       EndpointsController.reconcile(
@@ -281,10 +283,10 @@ package struct ControllerManager: Sendable {
       PodGarbageCollector.collectTerminated(over: terminatedPodLimit, &context)
     case .podGarbageCollector:
       let isFirst =
-        cache.get(Node.self, context.key) == nil && goneNodes.insert(context.key.name).inserted
+        cache.get(Node.self, context.key) == nil && deletedNodes.insert(context.key.name).inserted
       PodGarbageCollector.reconcile(
-        evictions.podsToLookAt(on: context.key.name, cache), isFirst: isFirst, &context)
-      if !isFirst, switches.collectsOrphanedPods { goneNodes.remove(context.key.name) }
+        evictions.pods(on: context.key.name, cache), isFirst: isFirst, &context)
+      if !isFirst, switches.collectsOrphanedPods { deletedNodes.remove(context.key.name) }
     }
   }
 
@@ -314,19 +316,19 @@ package struct ControllerManager: Sendable {
     let drafts: [EventDraft]
     switch pending.controller {
     case .replicaSet:
-      drafts = replicaSets.answered(
+      drafts = replicaSets.handleResponse(
         pending.request, response, pending.key, owner: cache.get(ReplicaSet.self, pending.key))
     case .replicationController:
-      drafts = replicationControllers.answered(
+      drafts = replicationControllers.handleResponse(
         pending.request, response, pending.key,
         owner: cache.get(ReplicationController.self, pending.key))
     case .daemonSet:
-      drafts = daemonSets.answered(pending.request, response, pending.key, cache)
+      drafts = daemonSets.handleResponse(pending.request, response, pending.key, cache)
     case .statefulSet:
-      drafts = StatefulSetController.answered(pending.request, response, pending.key, cache)
-    case .job: drafts = JobController.answered(pending.request, response, pending.key, cache)
+      drafts = StatefulSetController.handleResponse(pending.request, response, pending.key, cache)
+    case .job: drafts = JobController.handleResponse(pending.request, response, pending.key, cache)
     case .cronJob:
-      drafts = CronJobController.answered(pending.request, response, pending.key, cache)
+      drafts = CronJobController.handleResponse(pending.request, response, pending.key, cache)
     default: drafts = response.failure == nil ? pending.events : []
     }
     for draft in drafts {

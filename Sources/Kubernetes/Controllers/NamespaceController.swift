@@ -64,7 +64,7 @@ enum NamespaceController {
         blockedBy: unavailableServices(context.cache) + remains.samples)
       writeConditions(remains, failingAPIs, of: namespace, &context)
       // Poll, because the removal of the contents does not requeue the namespace.
-      context.again(after: .seconds(remains.kinds.isEmpty ? 5 : 1))
+      context.requeue(after: .seconds(remains.kinds.isEmpty ? 5 : 1))
     }
   }
 

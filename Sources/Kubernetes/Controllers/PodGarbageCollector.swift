@@ -32,7 +32,7 @@ enum PodGarbageCollector {
         "\(pod.name) is deleted because more than \(limit) pods have terminated.",
         "已终止的 Pod 超过 \(limit) 个，\(pod.name) 被删除。")
     }
-    context.again(after: .seconds(20))
+    context.requeue(after: .seconds(20))
   }
 
   /// Force-deletes a pod. A pod with finalizers is first marked Failed, because a Job removes its
@@ -56,7 +56,7 @@ enum PodGarbageCollector {
         "\(context.key.name) 已标记为停止服务：不再等待 kubelet，直接删除 \(pod.name)。")
     }
     // `gcCheckPeriod`.
-    context.again(after: .seconds(20))
+    context.requeue(after: .seconds(20))
   }
 
   /// Collects the pods of the node that the key names.
@@ -70,7 +70,7 @@ enum PodGarbageCollector {
       if isOutOfService(node) { collectTerminating(pods, &context) }
       return
     }
-    if isFirst { return context.again(after: quarantine) }
+    if isFirst { return context.requeue(after: quarantine) }
     for key in pods {
       guard let pod = context.cache.get(Pod.self, key), pod.spec.nodeName == context.key.name else {
         continue

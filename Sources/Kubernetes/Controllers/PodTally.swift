@@ -7,7 +7,7 @@ package struct PodTally: Hashable, Sendable {
   package var ready: Int32 = 0
   package var fullyLabeled: Int32 = 0
   /// Owned pods that no longer match the selector and must be released.
-  package var misfits: Int32 = 0
+  package var mismatched: Int32 = 0
 
   package init() {}
 
@@ -17,7 +17,7 @@ package struct PodTally: Hashable, Sendable {
     // Fast path: most pods have exactly the template's labels.
     let hasTemplateLabels = labels == owner.templateLabels
     guard hasTemplateLabels ? owner.matchesTemplate : owner.matches(labels) else {
-      if pod.isActive { misfits += sign }
+      if pod.isActive { mismatched += sign }
       return
     }
     guard pod.isActive else { return }

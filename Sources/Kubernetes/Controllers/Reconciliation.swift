@@ -16,9 +16,9 @@ package struct Reconciliation: Sendable {
   package private(set) var requests: [Request] = []
   package private(set) var events: [EventDraft] = []
   /// Events to record only if a request succeeds, each with that request's index in `requests`.
-  package private(set) var promised: [(request: Int, event: EventDraft)] = []
+  package private(set) var eventsOnSuccess: [(request: Int, event: EventDraft)] = []
   /// The delays after which to reconcile the key again.
-  package private(set) var later: [Milliseconds] = []
+  package private(set) var requeueDelays: [Milliseconds] = []
   package private(set) var notes: [Note] = []
   /// Collects the reasons for `why`. Nil except in a dry run.
   var holds: Holds?
@@ -102,14 +102,14 @@ package struct Reconciliation: Sendable {
   }
 
   /// Records a Kubernetes Event if the most recently added request succeeds.
-  package mutating func promise(_ object: any Record, _ reason: String, _ message: String) {
+  package mutating func eventOnSuccess(_ object: any Record, _ reason: String, _ message: String) {
     let draft = EventDraft(
       object: object, reason: reason, message: message, isWarning: false)
-    promised.append((requests.count - 1, draft))
+    eventsOnSuccess.append((requests.count - 1, draft))
   }
 
   /// Requeues the key after a delay.
-  package mutating func again(after delay: Milliseconds) { later.append(delay) }
+  package mutating func requeue(after delay: Milliseconds) { requeueDelays.append(delay) }
 
   /// Attaches a rationale, which `why` can show later, to the most recently added request.
   mutating func explain(_ rationale: Rationale) {

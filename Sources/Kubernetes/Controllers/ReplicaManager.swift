@@ -125,8 +125,8 @@ package struct ReplicaManager: Sendable {
     let key = context.key
     let pods = tally(owner, context.cache)
     if !owner.record.metadata.isBeingDeleted { adopt(owner, &context) }
-    context.holds?.count(context.cache.managed(Pod.self, by: owner.record.uid), of: owner)
-    if pods.misfits > 0 { release(owner, &context) }
+    context.holds?.explainReplicas(context.cache.managed(Pod.self, by: owner.record.uid), of: owner)
+    if pods.mismatched > 0 { release(owner, &context) }
     let expected = expectations[key] ?? Expectations()
     let isSettled = expected.creations <= 0 && expected.deletions.isEmpty
     if isSettled, context.requests.isEmpty, !owner.record.metadata.isBeingDeleted {
@@ -289,7 +289,7 @@ package struct ReplicaManager: Sendable {
       let secondsLeft = since.unixSeconds +| Int64(owner.minReadySeconds) -| context.now.unixSeconds
       if secondsLeft <= 0 { count += 1 } else { next = min(next ?? secondsLeft, secondsLeft) }
     }
-    if let next { context.again(after: .seconds(next)) }
+    if let next { context.requeue(after: .seconds(next)) }
     return count
   }
 }

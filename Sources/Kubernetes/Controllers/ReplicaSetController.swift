@@ -16,7 +16,7 @@ package struct ReplicaSetController: Sendable {
   }
 
   /// Handles the response to a pod creation or deletion, and returns the events to record.
-  mutating func answered(
+  mutating func handleResponse(
     _ request: Request, _ response: Response, _ key: ObjectKey, owner: (any Record)?
   ) -> [EventDraft] {
     guard request.kind == Catalog.pods else { return [] }

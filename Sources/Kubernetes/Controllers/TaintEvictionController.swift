@@ -27,12 +27,12 @@ package struct TaintEvictionController: Sendable {
     if !after.isEmpty, let new { podsByNode[TextKey(after), default: []].append(new.key) }
   }
 
-  func podsToLookAt(on node: String, _ cache: ClusterCache) -> [ObjectKey] {
+  func pods(on node: String, _ cache: ClusterCache) -> [ObjectKey] {
     podsByNode[TextKey(node)] ?? []
   }
 
   /// True if the pod's node has a NoExecute taint.
-  func isConcerned(_ pod: Object<Pod>, _ cache: ClusterCache) -> Bool {
+  func isOnNoExecuteNode(_ pod: Object<Pod>, _ cache: ClusterCache) -> Bool {
     guard hasSeenTaint, !pod.spec.nodeName.isEmpty,
       let node = cache.get(Node.self, ObjectKey("", pod.spec.nodeName))
     else { return false }
@@ -59,7 +59,7 @@ package struct TaintEvictionController: Sendable {
     countdownStarts[context.key] = since
     // The cap keeps the conversion from seconds from overflowing.
     let remaining = since + .seconds(max(0, min(seconds, 1 << 40))) - context.now
-    guard remaining <= .zero else { return context.again(after: remaining) }
+    guard remaining <= .zero else { return context.requeue(after: remaining) }
     evict(pod, &context)
     let taint: Taint = taints[tolerations.firstIndex { $0?.tolerationSeconds == seconds } ?? 0]
     context.because(

@@ -8,8 +8,9 @@ extension DockerContainer {
     guard let service = composeService else {
       return Text("Re-create it with \(flag) \(value)", "用 \(flag) \(value) 重新创建它")
     }
-    let sources: DockerSources = order.sources
-    if key == "ports", order.ports.isEmpty, sources.definition[key]?.array?.isEmpty == false {
+    let sources: DockerSources = createOptions.sources
+    if key == "ports", createOptions.ports.isEmpty, sources.definition[key]?.array?.isEmpty == false
+    {
       return Text(
         "Add --service-ports, because docker compose run ignores services.\(service).ports",
         "加上 --service-ports，因为 docker compose run 会忽略 services.\(service).ports")
@@ -27,7 +28,7 @@ extension DockerContainer {
   package func composeCommand(_ arguments: String) -> String {
     let options: [String] = ["file", "project-name", "project-directory", "env-file", "profile"]
       .flatMap { name in
-        (order.sources.composeFlags[name] ?? []).map {
+        (createOptions.sources.composeFlags[name] ?? []).map {
           (name == "file" ? "-f " : "--\(name) ") + shellQuoted($0)
         }
       }

@@ -20,7 +20,7 @@ extension DockerContainer {
     let option: String = composeService == nil ? "--init" : "init: true"
     let command: String = ContainerAccount.shown(line)
     let rule: Text =
-      order.usesInit
+      createOptions.usesInit
       ? .none : Text("; PID 1 ignores a signal that it has no handler for", "；PID 1 会忽略没有处理函数的信号")
     // A loop runs in the shell itself, so there is no program to exec.
     let isLoop: Bool = line.last?.split { $0.isWhitespace || $0 == ";" }.last == "done"
@@ -46,7 +46,7 @@ extension DockerContainer {
           + rule.english,
         "\(command) 收到 SIG\(stop.signal) 后没有退出，因此 dockerd 等待 \(stop.seconds) 秒后杀死了容器 \(name)（退出码 137）"
           + rule.chinese),
-      severity: .remark, fix: order.usesInit ? nil : fix)
+      severity: .remark, fix: createOptions.usesInit ? nil : fix)
   }
 
   /// Explains what the restart policy did after the container's last exit.

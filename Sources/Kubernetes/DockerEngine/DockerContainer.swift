@@ -13,7 +13,7 @@ package struct DockerCreateOptions: Hashable, Sendable {
   package var environment: [String] = []
   package var labels = StringMap()
   /// The working directory.
-  package var folder = ""
+  package var workingDirectory = ""
   package var user = ""
   package var hostName = ""
   package var hasTerminal = false
@@ -145,11 +145,11 @@ package struct DockerContainer: Hashable, Sendable {
   package var name: String
   package let created: Instant
   /// The options that the container was created with.
-  package let order: DockerCreateOptions
-  /// The limits from `order`, with any changes by `docker update`.
+  package let createOptions: DockerCreateOptions
+  /// The limits from `createOptions`, with any changes by `docker update`.
   package var limits = DockerLimits()
   package let imageID: String
-  /// The image's configuration, overridden by `order`.
+  /// The image's configuration, overridden by `createOptions`.
   package let configuration: DockerImageConfiguration
   package var state = State.created
   package var exitCode: Int32 = 0
@@ -188,7 +188,7 @@ package struct DockerContainer: Hashable, Sendable {
   /// The first 12 hex digits of the ID, which are also the default host name.
   package var shortID: String { String(id.prefix(12)) }
   package var hostName: String {
-    order.hostName.isEmpty ? sharedHostName ?? shortID : order.hostName
+    createOptions.hostName.isEmpty ? sharedHostName ?? shortID : createOptions.hostName
   }
   /// The names that resolve to it on a user-defined network (`buildEndpointDNSNames`).
   package func dnsNames(at endpoint: DockerEndpoint) -> [String] {
@@ -205,5 +205,5 @@ extension DockerContainer {
   package var networkNamespace: String { "docker/" + (networkOwner ?? id) }
   /// Only user-defined networks have the embedded DNS server.
   var hasEmbeddedDNS: Bool { endpoints.contains { $0.network != "bridge" } }
-  package var usesHostNetwork: Bool { order.network == "host" }
+  package var usesHostNetwork: Bool { createOptions.network == "host" }
 }

@@ -29,7 +29,7 @@ extension DockerDaemon {
     } catch {
       problem = error.text
       status = 128
-      if container.order.groups.isEmpty,
+      if container.createOptions.groups.isEmpty,
         let index = env.docker.engines[engineIndex].container(container.id)
       {
         env.docker.engines[engineIndex].containers[index].refusal = .unknownUser(
@@ -48,7 +48,7 @@ extension DockerDaemon {
     }
     env.docker.engines[engineIndex].failed(container.id, problem, status: status, at: env.now)
     env.keepReasons(ofTemporary: container.id, on: engineIndex)
-    if container.order.isRemovedAtEnd {
+    if container.createOptions.isRemovedAtEnd {
       env.scheduleWake(
         .remove(container: container.id), on: host, afterMicroseconds: 50_000,
         cause: cause)
@@ -59,10 +59,12 @@ extension DockerDaemon {
     of spec: ContainerSpec, _ env: inout some DockerEnvironment
   ) {
     let view = spec.fileView(kernelMounts: [])
-    guard (try? view.find(spec.folder, env.files)) == nil, let mount = view.mount(of: spec.folder),
+    guard (try? view.find(spec.workingDirectory, env.files)) == nil,
+      let mount = view.mount(of: spec.workingDirectory),
       let disk = mount.disk
     else { return }
-    let path = mount.folder + spec.folder.dropFirst(mount.point == "/" ? 0 : mount.point.count)
+    let path =
+      mount.folder + spec.workingDirectory.dropFirst(mount.point == "/" ? 0 : mount.point.count)
     env.files[disk, path] = .node(FileNode(.folder, changed: env.now.unixSeconds))
   }
 
@@ -93,35 +95,38 @@ extension DockerDaemon {
     let accounts = accounts(of: spec, env)
     let account = try accounts.find(container.configuration.user)
     var groups = account.user.groups
-    for name in container.order.groups { groups.append(try accounts.find(":" + name).user.group) }
+    for name in container.createOptions.groups {
+      groups.append(try accounts.find(":" + name).user.group)
+    }
     spec.user = FileUser(user: account.user.user, group: account.user.group, groups: groups)
-    spec.user.bounds = Capabilities(
-      adding: container.order.addedCapabilities, dropping: container.order.droppedCapabilities,
-      isPrivileged: container.order.isPrivileged)
+    spec.user.boundingSet = Capabilities(
+      adding: container.createOptions.addedCapabilities,
+      dropping: container.createOptions.droppedCapabilities,
+      isPrivileged: container.createOptions.isPrivileged)
     spec.variables = container.configuration.variables
     if spec.variables["PATH"] == nil { spec.variables["PATH"] = ProgramSearch.defaultPath }
     if spec.variables["HOSTNAME"] == nil { spec.variables["HOSTNAME"] = container.hostName }
-    if container.order.hasTerminal, spec.variables["TERM"] == nil {
+    if container.createOptions.hasTerminal, spec.variables["TERM"] == nil {
       spec.variables["TERM"] = "xterm"
     }
     if spec.variables["HOME"] == nil { spec.variables["HOME"] = account.home }
-    let folder = container.configuration.folder
-    spec.folder = FilePath.absolute(folder.isEmpty ? "/" : folder, in: "/")
+    let folder = container.configuration.workingDirectory
+    spec.workingDirectory = FilePath.absolute(folder.isEmpty ? "/" : folder, in: "/")
     spec.hostName = container.hostName
     spec.address = owner.endpoints.first { !$0.address.isEmpty }?.address ?? ""
     spec.network = owner.usesHostNetwork ? "" : container.networkNamespace
-    spec.hosts = owner.order.hosts.map { entry in
+    spec.hosts = owner.createOptions.hosts.map { entry in
       let name = entry.prefix { $0 != ":" && $0 != "=" }
       let address = String(entry.dropFirst(name.count + 1))
       return (address == "host-gateway" ? DockerEngine.defaultGateway : address, String(name))
     }
     spec.resolver = resolverFile(of: owner, env)
-    spec.usesInit = container.order.usesInit
-    spec.isReadOnly = container.order.isReadOnly
+    spec.usesInit = container.createOptions.usesInit
+    spec.isReadOnly = container.createOptions.isReadOnly
     spec.memory = container.limits.memory
-    spec.isInteractive = container.order.isInteractive
-    spec.hasTerminal = container.order.hasTerminal
-    spec.isBuildStep = container.order.labels["kubestep.build-step"] != nil
+    spec.isInteractive = container.createOptions.isInteractive
+    spec.hasTerminal = container.createOptions.hasTerminal
+    spec.isBuildStep = container.createOptions.labels["kubestep.build-step"] != nil
     return spec
   }
 
@@ -141,7 +146,7 @@ extension DockerDaemon {
   private static func resolverFile(
     of container: DockerContainer, _ env: some DockerEnvironment
   ) -> String {
-    let order = container.order
+    let order = container.createOptions
     let isEmbedded: Bool = container.hasEmbeddedDNS
     var lines = (isEmbedded ? ["127.0.0.11"] : order.dns).map { "nameserver " + $0 }
     if lines.isEmpty {

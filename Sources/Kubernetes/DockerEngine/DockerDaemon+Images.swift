@@ -42,7 +42,7 @@ extension DockerDaemon {
     // A volume's data stays out, but the directory that was created to mount it is in the layer.
     let root = FileView([imageSpec(for: container, on: host, env).rootMount])
     for mount in container.mounts where mount.kind == .volume && container.startedAt != nil {
-      guard let point = try? root.place(for: mount.target, env.files) else {
+      guard let point = try? root.writeTarget(for: mount.target, env.files) else {
         layer.files[mount.target] = .node(.folder)
         continue
       }

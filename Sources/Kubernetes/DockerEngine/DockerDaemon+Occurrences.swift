@@ -62,7 +62,7 @@ extension DockerDaemon {
 
 extension DockerContainer {
   /// True for the temporary container of a RUN instruction.
-  package var isBuildStep: Bool { order.labels["kubestep.build-step"] != nil }
+  package var isBuildStep: Bool { createOptions.labels["kubestep.build-step"] != nil }
 
   /// The effect that records a change of this container; none for a build's temporary one.
   func recording(_ occurrence: DockerOccurrence) -> [DockerEffect] {

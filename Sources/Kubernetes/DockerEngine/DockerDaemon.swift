@@ -138,7 +138,7 @@ package enum DockerDaemon {
       case .removeNetwork(let network):
         DockerNetworking.removeBridge(network, on: host, cause: cause, &env)
       case .push(let image, let reference):
-        env.registry.take(image, as: reference)
+        env.registry.storePushed(image, as: reference)
         store(image, as: reference, on: host, &env)
       }
     }

@@ -9,7 +9,7 @@ extension DockerEngine {
     if case .pruneContainers(let rule) = request {
       let old = containers.filter {
         !$0.isRunning && $0.state != .restarting
-          && rule.fits($0.configuration.labels, created: $0.created.unixSeconds)
+          && rule.matches($0.configuration.labels, created: $0.created.unixSeconds)
       }
       for container in old { discard(container.id, volumes: false, &effects) }
       return .containers(old)
@@ -156,12 +156,12 @@ extension DockerEngine {
     }
     // Allocate ports before addresses, because a port that is in use fails the start.
     var seen: Set<DockerPort> = []
-    var ports = container.order.ports.filter { $0.host == 0 || seen.insert($0).inserted }
-    if container.order.publishesAll {
+    var ports = container.createOptions.ports.filter { $0.host == 0 || seen.insert($0).inserted }
+    if container.createOptions.publishesAll {
       ports += container.configuration.exposedPorts.compactMap { text in
         let transport = text.hasSuffix("/udp") ? "udp" : "tcp"
         guard let port = UInt16(text.prefix { $0 != "/" }),
-          !container.order.ports.contains(where: {
+          !container.createOptions.ports.contains(where: {
             $0.container == port && $0.transport == transport
           })
         else { return nil }
@@ -199,7 +199,7 @@ extension DockerEngine {
       }
     }
     for endpoint in container.endpoints.indices {
-      if case .failure(let status, let text, _)? = give(containerIndex, endpoint) {
+      if case .failure(let status, let text, _)? = assignAddress(containerIndex, endpoint) {
         return .failure(status, "failed to set up container networking: " + text)
       }
     }

@@ -20,7 +20,7 @@ extension DockerEngine {
       return .failure(400, "no command specified")
     }
     var container = DockerContainer(
-      id: random.hexadecimal(words: 4), name: order.name, created: now, order: order,
+      id: random.hexadecimal(words: 4), name: order.name, created: now, createOptions: order,
       imageID: image.id, configuration: configuration)
     if order.name.isEmpty { container.name = freeName() }
     container.limits = order.limits
@@ -68,8 +68,9 @@ extension DockerEngine {
 
   /// The checks of moby's `verifyContainerSettings` that do not depend on networks.
   private func problem(of order: DockerCreateOptions) -> String? {
-    if !order.folder.isEmpty, !order.folder.hasPrefix("/") {
-      return "the working directory '\(order.folder)' is invalid, it needs to be an absolute path"
+    if !order.workingDirectory.isEmpty, !order.workingDirectory.hasPrefix("/") {
+      return
+        "the working directory '\(order.workingDirectory)' is invalid, it needs to be an absolute path"
     }
     if !order.stopSignal.isEmpty, DockerSignal.name(order.stopSignal) == nil {
       return "invalid signal: \(order.stopSignal)"
@@ -103,7 +104,7 @@ extension DockerEngine {
 
   /// Sets a new container's endpoints, or the namespace that it shares. Returns the refusal, if any.
   private func joinNetworks(_ container: inout DockerContainer) -> DockerResponse? {
-    let order = container.order
+    let order = container.createOptions
     if order.network.hasPrefix("container:") {
       let name = String(order.network.dropFirst(10))
       let conflicts: [(isSet: Bool, text: String)] = [
@@ -171,7 +172,7 @@ extension DockerEngine {
     }
     result.labels = image.labels.merging(order.labels)
     if !order.user.isEmpty { result.user = order.user }
-    if !order.folder.isEmpty { result.folder = order.folder }
+    if !order.workingDirectory.isEmpty { result.workingDirectory = order.workingDirectory }
     if !order.stopSignal.isEmpty { result.stopSignal = order.stopSignal }
     if let health = order.health {
       result.health = health.test.isEmpty ? image.health?.overriding(with: health) : health

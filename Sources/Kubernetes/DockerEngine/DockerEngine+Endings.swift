@@ -25,7 +25,7 @@ extension DockerEngine {
     _ index: Int, _ options: DockerStopOptions, at now: Instant, _ effects: inout [DockerEffect]
   ) {
     let container = containers[index]
-    let seconds = options.seconds ?? container.order.stopSeconds
+    let seconds = options.seconds ?? container.createOptions.stopSeconds
     if container.state == .paused { effects.append(.freeze(container: container.id, false)) }
     let signal = DockerSignal.name(options.signal ?? container.configuration.stopSignal)
     containers[index].stop = DockerContainer.Stop(signal: signal ?? "TERM", seconds: seconds)
@@ -83,7 +83,7 @@ extension DockerEngine {
       return
     }
     answerWaiting(for: id, status, &effects)
-    if container.order.isRemovedAtEnd {
+    if container.createOptions.isRemovedAtEnd {
       effects.append(.wake(.remove(container: id), after: Milliseconds(50)))
     }
   }

@@ -36,9 +36,9 @@ extension DockerEngine {
     case .removeImage(let name, let force): return removeImage(name, force: force)
     case .pruneImages(let rule):
       let unused = images.filter { image in
-        (rule.takesNamed || image.tags.isEmpty)
+        (rule.includesNamed || image.tags.isEmpty)
           && !containers.contains { $0.imageID == image.id }
-          && rule.fits(image.configuration.labels, created: image.created)
+          && rule.matches(image.configuration.labels, created: image.created)
       }
       images.removeAll { image in unused.contains { $0.id == image.id } }
       return .images(unused)

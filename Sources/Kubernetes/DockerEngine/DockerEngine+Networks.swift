@@ -24,7 +24,7 @@ extension DockerEngine {
     case .pruneNetworks(let rule):
       let unused = networks.filter { network in
         !network.isPredefined && network.driver != "overlay"
-          && rule.fits(network.labels, created: network.created.unixSeconds)
+          && rule.matches(network.labels, created: network.created.unixSeconds)
           && !containers.contains {
             $0.isRunning && $0.endpoints.contains { $0.network == network.name }
           }
@@ -170,7 +170,7 @@ extension DockerEngine {
     containers[containerIndex].endpoints.append(endpoint)
     if containers[containerIndex].isRunning {
       let last = containers[containerIndex].endpoints.count - 1
-      if let problem = give(containerIndex, last) {
+      if let problem = assignAddress(containerIndex, last) {
         containers[containerIndex].endpoints.removeLast()
         return problem
       }
@@ -220,7 +220,7 @@ extension DockerEngine {
     guard let address = IPv4Address(parsing: text) else {
       return prefix + "invalid IPv4 address: \(text)"
     }
-    guard network.hasConfiguredSubnet || network.tunnel > 0 else {
+    guard network.hasConfiguredSubnet || network.vxlanID > 0 else {
       return prefix
         + "user specified IP address is supported only when connecting to networks with user configured subnets"
     }
@@ -242,7 +242,7 @@ extension DockerEngine {
 
   /// Assigns an endpoint its static address, or else the network's first free one. Returns the
   /// error, if any.
-  mutating func give(_ containerIndex: Int, _ endpoint: Int) -> DockerResponse? {
+  mutating func assignAddress(_ containerIndex: Int, _ endpoint: Int) -> DockerResponse? {
     let staticAddress = containers[containerIndex].endpoints[endpoint].staticAddress
     let name = containers[containerIndex].endpoints[endpoint].network
     guard let network = networks.first(where: { $0.name == name }),
@@ -259,7 +259,7 @@ extension DockerEngine {
       // Each engine on an overlay network starts at a different offset, so that their addresses do
       // not collide.
       var host = max(pool.address.bits &- range.address.bits, 1)
-      if network.share > 0 { host = 2 + UInt32(network.share % 16) * 15 }
+      if network.swarmNodeIndex > 0 { host = 2 + UInt32(network.swarmNodeIndex % 16) * 15 }
       while host < size, taken.contains(range.host(host).description) { host += 1 }
       guard host < size else {
         return .failure(500, "no available IPv4 addresses on this network's address pools: \(name)")

@@ -28,7 +28,7 @@ extension DockerEngine {
     }
     limits.cpu = change.cpu ?? limits.cpu
     if let restart = change.restart {
-      if container.order.isRemovedAtEnd, restart.policy != .no {
+      if container.createOptions.isRemovedAtEnd, restart.policy != .no {
         return refuse(
           "Restart policy cannot be updated because AutoRemove is enabled for the container")
       }
@@ -62,11 +62,11 @@ package struct DockerPruneFilter: Hashable, Sendable {
   /// Only objects created before this Unix time match.
   package var until: Int64?
   /// True to include tagged images and named volumes (`--all`).
-  package var takesNamed = false
+  package var includesNamed = false
 
   package init() {}
 
-  func fits(_ objectLabels: StringMap, created: Int64) -> Bool {
+  func matches(_ objectLabels: StringMap, created: Int64) -> Bool {
     if let until, created >= until { return false }
     return labels.allSatisfy { label in
       let has = objectLabels[label.name].map { label.value == nil || $0 == label.value } ?? false

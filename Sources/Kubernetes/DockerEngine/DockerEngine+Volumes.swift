@@ -25,8 +25,8 @@ extension DockerEngine {
       return .done
     case .pruneVolumes(let rule):
       let unused = volumes.filter { volume in
-        (rule.takesNamed || volume.isAnonymous)
-          && rule.fits(volume.labels, created: volume.created.unixSeconds)
+        (rule.includesNamed || volume.isAnonymous)
+          && rule.matches(volume.labels, created: volume.created.unixSeconds)
           && !containers.contains { $0.mounts.contains { $0.source == volume.name } }
       }
       volumes.removeAll { volume in unused.contains { $0.name == volume.name } }

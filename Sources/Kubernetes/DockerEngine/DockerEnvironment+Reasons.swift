@@ -19,7 +19,7 @@ extension DockerEnvironment {
     of container: DockerContainer, on engine: DockerEngine, hasFailedRequest: Bool = false
   ) -> [Reason] {
     let name: String = container.name
-    let order: DockerCreateOptions = container.order
+    let order: DockerCreateOptions = container.createOptions
     let account: ContainerAccount = account(of: container, on: engine.host)
     var found: [Reason] = [refusal(of: container, on: engine), cause(ofFailed: container, account)]
       .compactMap { $0 }
@@ -88,7 +88,7 @@ extension DockerEnvironment {
   ) -> Reason? {
     let other: DockerContainer? = engine.containers.first {
       $0.composeProject == container.composeProject
-        && container.order.dependencies.contains($0.composeService ?? "")
+        && container.createOptions.dependencies.contains($0.composeService ?? "")
         && ($0.state == .created || $0.exitCode != 0 || $0.health?.status == .unhealthy)
     }
     guard container.state == .created, let other, let name = other.composeService else {
@@ -110,7 +110,7 @@ extension DockerEnvironment {
   /// Keeps the reasons of a container that has ended and is about to be removed with its log.
   mutating func keepReasons(ofTemporary id: String, on index: Int) {
     guard let container = docker.engines[index].containers.last(where: { $0.id == id }),
-      container.order.isRemovedAtEnd || container.isBuildStep && container.exitCode != 0
+      container.createOptions.isRemovedAtEnd || container.isBuildStep && container.exitCode != 0
     else { return }
     let reasons: [Reason] = reasons(of: container, on: docker.engines[index])
     docker.engines[index].lastRemoved = (container, reasons.map(\.withoutEvidence))
@@ -119,8 +119,8 @@ extension DockerEnvironment {
   /// Detects mistakes that are specific to Docker's command line and Dockerfiles.
   private func cause(ofFailed container: DockerContainer, _ account: ContainerAccount) -> Reason? {
     guard account.ending?.exitCode ?? 0 != 0, !container.isRunning else { return nil }
-    if let option = container.order.command.first, container.order.labels.isEmpty,
-      container.order.entrypoint == nil,
+    if let option = container.createOptions.command.first, container.createOptions.labels.isEmpty,
+      container.createOptions.entrypoint == nil,
       ["-p", "-d", "-e", "-v", "-it", "--name", "--rm", "--network"].contains(option)
     {
       return Reason(
@@ -173,13 +173,15 @@ extension DockerEnvironment {
         evidence: account.inspection(source))
     }
     if mount.kind == .volume,
-      container.order.sources.flags["volume"]?.contains(where: { $0.hasPrefix(source + ":") })
+      container.createOptions.sources.flags["volume"]?.contains(where: {
+        $0.hasPrefix(source + ":")
+      })
         == true,
       engine.volumes.contains(where: { $0.name == source && $0.created == container.created }),
       !container.configuration.volumes.contains(target),
       !imageView.names(in: target, files).isEmpty
         || FileView([rootMount(of: engine.host)]).node(
-          at: container.order.sources.folder + "/" + source, files) != nil,
+          at: container.createOptions.sources.folder + "/" + source, files) != nil,
       view.names(in: target, files).allSatisfy({
         !FileNode.fileDiffers(
           imageView.node(at: target + "/" + $0, files), view.node(at: target + "/" + $0, files))
@@ -220,12 +222,14 @@ extension DockerEnvironment {
 
 extension DockerContainer {
   var listing: Evidence { Evidence("docker ps -a", shows: name) }
-  package var composeService: String? { order.labels["com.docker.compose.service"] }
-  package var composeProject: String? { order.labels["com.docker.compose.project"] }
+  package var composeService: String? { createOptions.labels["com.docker.compose.service"] }
+  package var composeProject: String? { createOptions.labels["com.docker.compose.project"] }
 
   /// Explains why `exec` fails in a container that was stopped or has finished normally.
   package var reasonForNotRunning: Reason? {
-    guard wasStopped || order.isExpectedToEnd && exitCode == 0, state == .exited else { return nil }
+    guard wasStopped || createOptions.isExpectedToEnd && exitCode == 0, state == .exited else {
+      return nil
+    }
     return Reason(
       .command, .unavailable(.object(kind: "container", name: name)),
       Text(
@@ -251,7 +255,7 @@ extension DockerContainer {
     }
     account.restartDelay = state == .restarting ? 0 : nil
     let policy: DockerRestart.Policy = limits.restart.policy
-    account.alwaysRestarts =
+    account.alwaysRestartPolicy =
       [.no, .onFailure].contains(policy) ? nil : "restart: " + policy.rawValue
     let isFailing: Bool = health?.status == .unhealthy || health?.log.last?.status == 127
     guard isFailing, let last = health?.log.last else { return }

@@ -9,13 +9,13 @@ extension DockerEnvironment {
   package func staleness(
     of container: DockerContainer, on engine: DockerEngine, disk: [String: FileNode.Content]
   ) -> Reason? {
-    let tag: String = container.order.image
+    let tag: String = container.createOptions.image
     guard let image = engine.image(named: tag) else { return nil }
     let isService: Bool = container.composeService != nil
     guard image.id != container.imageID else {
       var reason: Reason? = staleness(
         of: image, named: tag, on: engine.host, disk: disk, except: container.mounts.map(\.source))
-      guard container.order.sources.definition["build"] != nil else {
+      guard container.createOptions.sources.definition["build"] != nil else {
         return reason?.with(isService ? .fault : .remark)
       }
       let command: String = container.composeCommand("up -d --build")

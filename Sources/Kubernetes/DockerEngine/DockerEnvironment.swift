@@ -55,7 +55,7 @@ package protocol DockerEnvironment {
   var networkSeed: UInt64 { get }
   /// The ports of a machine that is also a node, which dockerd leaves alone.
   func clusterPorts(on host: String) -> [UInt16]
-  mutating func materialiseNetwork()
+  mutating func materializeNetwork()
   mutating func joinLAN(_ host: String, cause: EventID?)
   mutating func changeFabric(cause: EventID?, _ work: (inout Fabric) -> Void)
 }

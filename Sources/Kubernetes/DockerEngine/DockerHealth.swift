@@ -22,7 +22,7 @@ package struct DockerHealth: Hashable, Sendable {
 
   /// Records a check's result. `retries` consecutive failures make a container unhealthy, but
   /// failures do not count while it is still starting within the start period.
-  mutating func take(_ check: Check, _ rule: DockerHealthCheck, startedAt: Instant) {
+  mutating func record(_ check: Check, _ rule: DockerHealthCheck, startedAt: Instant) {
     log = log.suffix(4) + [check]
     if check.status == 0 {
       failures = 0
@@ -47,7 +47,7 @@ extension DockerEngine {
     effects.append(
       .wake(
         .check(container: containers[index].id, startedAt: now),
-        after: rule.pause(health, at: now, startedAt: now)))
+        after: rule.nextInterval(health, at: now, startedAt: now)))
   }
 
   /// Records the result of a check and schedules the next one. `status` is -1 for a timeout.
@@ -62,20 +62,20 @@ extension DockerEngine {
       output.utf8.count > 4096 ? String(output.unicodeScalars.prefix(4096)) + "..." : output
     let check = DockerHealth.Check(start: start, end: now, status: status, output: kept)
     let before = containers[index].health?.status
-    containers[index].health?.take(check, rule, startedAt: began)
+    containers[index].health?.record(check, rule, startedAt: began)
     if let health = containers[index].health, status != 0 || health.status != before {
       let name: String = containers[index].name
       effects.append(
         .record(.healthChecked(name, hasPassed: status == 0, status: "\(health.status)")))
     }
-    let pause = rule.pause(containers[index].health, at: now, startedAt: began)
+    let pause = rule.nextInterval(containers[index].health, at: now, startedAt: began)
     effects.append(.wake(.check(container: id, startedAt: began), after: pause))
   }
 }
 
 extension DockerHealthCheck {
   /// The time to the next check.
-  func pause(_ health: DockerHealth?, at now: Instant, startedAt: Instant) -> Milliseconds {
+  func nextInterval(_ health: DockerHealth?, at now: Instant, startedAt: Instant) -> Milliseconds {
     let isStarting = health?.status == .starting && now - startedAt < startPeriod
     return isStarting ? startInterval : interval
   }

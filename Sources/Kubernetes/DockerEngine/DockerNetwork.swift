@@ -19,12 +19,12 @@ package struct DockerNetwork: Hashable, Sendable {
   package var labels = StringMap()
   package var created = Instant.zero
   /// The VXLAN ID of an overlay network, or 0 for a local network.
-  var tunnel: UInt32 = 0
+  var vxlanID: UInt32 = 0
   /// True when containers that are not swarm tasks may join the network.
   var isAttachable = true
   /// This machine's index in the swarm, which selects the addresses that it assigns on an overlay
   /// network.
-  var share = 0
+  var swarmNodeIndex = 0
   /// The Linux bridge on the machine.
   package var bridge: String {
     switch name {

@@ -17,7 +17,7 @@ package enum DockerNetworking {
   package static func ensureMachine(
     of host: String, cause: EventID?, _ env: inout some DockerEnvironment
   ) -> MachineID? {
-    env.materialiseNetwork()
+    env.materializeNetwork()
     if let machine = env.fabric?.machine(named: host),
       env.fabric?.machines[machine.index].hasDockerNetworks == true
     {
@@ -70,7 +70,7 @@ package enum DockerNetworking {
     for container: DockerContainer, on network: DockerNetwork, _ machine: MachineID,
     _ env: some DockerEnvironment
   ) -> Limitation? {
-    guard network.tunnel == 0, let fabric = env.fabric else { return nil }
+    guard network.vxlanID == 0, let fabric = env.fabric else { return nil }
     let space: NetworkNamespace = fabric.space(fabric.machines[machine.index].namespace)
     if space.device(named: network.bridge) == nil {
       return limitations["docker0", shownAs: network.bridge]
@@ -109,9 +109,9 @@ package enum DockerNetworking {
     device.bridge = Device.Bridge(isMTUSet: true)
     device.bridge?.derivesCarrier = true
     fabric.ensureBridge(device, address: CIDR(gateway, subnet.length), in: here)
-    let tunnel: String = tunnelName(network.tunnel)
-    if network.tunnel > 0, fabric.space(here).device(named: tunnel) == nil {
-      fabric.addTunnel(tunnel, number: network.tunnel, to: network.bridge, in: here)
+    let tunnel: String = tunnelName(network.vxlanID)
+    if network.vxlanID > 0, fabric.space(here).device(named: tunnel) == nil {
+      fabric.addTunnel(tunnel, number: network.vxlanID, to: network.bridge, in: here)
     }
   }
 
@@ -121,8 +121,8 @@ package enum DockerNetworking {
     change(host, cause: cause, &env) { fabric, here in
       _ = fabric.apply(.deleteDevice(network.bridge), in: here)
       fabric.removeRules("*nat\n\(DockerRules.masquerade(network))\nCOMMIT\n", in: here)
-      if network.tunnel > 0 {
-        _ = fabric.apply(.deleteDevice(Self.tunnelName(network.tunnel)), in: here)
+      if network.vxlanID > 0 {
+        _ = fabric.apply(.deleteDevice(Self.tunnelName(network.vxlanID)), in: here)
       }
     }
     publish(on: host, cause: cause, &env)
@@ -167,7 +167,7 @@ package enum DockerNetworking {
       var number = 0
       while fabric.space(space).device(named: "eth\(number)") != nil { number += 1 }
       // Leave room for the VXLAN headers.
-      let mtu = network.tunnel > 0 ? 1450 : 1500
+      let mtu = network.vxlanID > 0 ? 1450 : 1500
       var outer = Device(hostEnd, .dummy, mac: MACAddress(mac.bits ^ 0x4000_0000), mtu: mtu)
       var inner = Device("eth\(number)", .dummy, mac: mac, mtu: mtu)
       outer.isUp = true

@@ -12,7 +12,7 @@ enum DockerRules {
       "-A PREROUTING -m addrtype --dst-type LOCAL -j DOCKER",
       "-A OUTPUT ! -d 127.0.0.0/8 -m addrtype --dst-type LOCAL -j DOCKER",
     ]
-    for network in networks where !network.isInternal && network.tunnel == 0 {
+    for network in networks where !network.isInternal && network.vxlanID == 0 {
       nat.append(masquerade(network))
     }
     for container in engine.containers where container.isRunning {

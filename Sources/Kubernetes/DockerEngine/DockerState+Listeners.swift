@@ -42,7 +42,7 @@ extension DockerState {
     where container.usesHostNetwork
       || container.endpoints.contains(where: { $0.network == network.name })
     {
-      if network.tunnel > 0,
+      if network.vxlanID > 0,
         let other = members(of: network.name, around: engine.host).first(where: {
           $0.endpoint.address == address
         })

@@ -26,7 +26,7 @@ extension DockerState {
     var known: [(name: String, address: IPv4Address)] = []
     for endpoint in engine.networkOwner(of: container).endpoints where endpoint.network != "bridge"
     {
-      if engine.networks.contains(where: { $0.name == endpoint.network && $0.tunnel > 0 }) {
+      if engine.networks.contains(where: { $0.name == endpoint.network && $0.vxlanID > 0 }) {
         for other in members(of: endpoint.network, around: engine.host) {
           guard let address = IPv4Address(parsing: other.endpoint.address) else { continue }
           let names = other.container.dnsNames(at: other.endpoint)

@@ -5,7 +5,7 @@ import Resources
 extension DockerEnvironment {
   /// The likely reason why a pull fails; nil if the learner has no such image.
   func mistake(pulling reference: String) -> Limitation? {
-    guard registry.find(reference) == nil, ImageRegistry.invalidity(of: reference) == nil else {
+    guard registry.find(reference) == nil, ImageRegistry.referenceError(of: reference) == nil else {
       return nil
     }
     let requested = NearImages(reference, registry)

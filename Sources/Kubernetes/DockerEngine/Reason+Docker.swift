@@ -26,7 +26,7 @@ extension Reason {
 
   static func missing(container name: String, among all: [DockerContainer]) -> Reason {
     let meant = all.last {
-      $0.composeService == name || ($0.order.image + ":").hasPrefix(name + ":")
+      $0.composeService == name || ($0.createOptions.image + ":").hasPrefix(name + ":")
     }
     return Reason(
       .command, .missing(.object(kind: "container", name: name)),
@@ -53,7 +53,7 @@ extension Reason {
     _ port: DockerPort, of container: DockerContainer, to holder: DockerContainer
   ) -> Reason {
     let name: String = holder.name
-    let sources: DockerSources = container.order.sources
+    let sources: DockerSources = container.createOptions.sources
     let lists: [String] = sources.composeFiles.filter {
       sources.documents[$0]?[["services", container.composeService ?? "", "ports"]]?.array != nil
     }

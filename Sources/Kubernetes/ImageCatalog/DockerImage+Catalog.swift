@@ -18,7 +18,7 @@ extension DockerImage {
     configuration.entrypoint = image.entrypoint
     configuration.command = image.command
     configuration.volumes = image.volumes
-    configuration.folder = image.folder == "/" ? "" : image.folder
+    configuration.workingDirectory = image.workingDirectory == "/" ? "" : image.workingDirectory
     let built = FileNode.buildTime
     var layers: [DockerLayer] = []
     func add(_ instruction: String, _ size: Int64, files: FileTree = FileTree()) {
@@ -45,7 +45,9 @@ extension DockerImage {
       add("COPY \(script.split(separator: "/").last ?? "") / # buildkit", 1620)
     }
     for path in image.volumes { add("VOLUME [\(path)]", 0) }
-    if !configuration.folder.isEmpty { add("WORKDIR \(configuration.folder)", 0) }
+    if !configuration.workingDirectory.isEmpty {
+      add("WORKDIR \(configuration.workingDirectory)", 0)
+    }
     if !image.entrypoint.isEmpty { add("ENTRYPOINT \(Self.words(image.entrypoint))", 0) }
     for port in configuration.exposedPorts { add("EXPOSE map[\(port):{}]", 0) }
     if !image.command.isEmpty { add("CMD \(Self.words(image.command))", 0) }

@@ -13,7 +13,7 @@ package struct DockerImageConfiguration: Hashable, Sendable {
   package var command: [String] = []
   package var entrypoint: [String] = []
   package var volumes: [String] = []
-  package var folder = ""
+  package var workingDirectory = ""
   package var labels = StringMap()
   package var stopSignal = ""
   package var health: DockerHealthCheck?
@@ -46,7 +46,7 @@ package struct DockerImageConfiguration: Hashable, Sendable {
     tree["Cmd"] = command.isEmpty ? .null : .array(command.map { .string($0) })
     if let health { tree["Healthcheck"] = health.tree }
     if !volumes.isEmpty { tree["Volumes"] = Self.set(volumes) }
-    tree["WorkingDir"] = .string(folder)
+    tree["WorkingDir"] = .string(workingDirectory)
     tree["Entrypoint"] = entrypoint.isEmpty ? .null : .array(entrypoint.map { .string($0) })
     tree["Labels"] = labels.isEmpty ? .null : labels.tree
     if !stopSignal.isEmpty { tree["StopSignal"] = .string(stopSignal) }
@@ -64,7 +64,7 @@ package struct DockerImageConfiguration: Hashable, Sendable {
     command = words("Cmd")
     entrypoint = words("Entrypoint")
     volumes = tree["Volumes"]?.object?.names ?? []
-    folder = tree["WorkingDir"]?.string ?? ""
+    workingDirectory = tree["WorkingDir"]?.string ?? ""
     labels = StringMap(
       (tree["Labels"]?.object ?? Fields()).map { ($0.key, $0.value.string ?? "") })
     stopSignal = tree["StopSignal"]?.string ?? ""

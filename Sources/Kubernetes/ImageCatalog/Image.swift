@@ -25,7 +25,7 @@ package struct Image: Sendable {
   /// repository has no versions.
   package var version: String { match.version?.text ?? "" }
   /// The default working directory.
-  package var folder: String { recipe.folder }
+  package var workingDirectory: String { recipe.workingDirectory }
   /// The default user ID.
   package var user: Int64 { recipe.user }
   /// The user name in `USER`. Empty if `USER` is numeric or absent.
@@ -65,7 +65,7 @@ package struct Image: Sendable {
       return name != parent.recipe.stockScript && parent.serves(program)
         || isMain && Servers.find(name) != nil
     }
-    if isMain, isServer || status != nil || Servers.find(name) != nil { return true }
+    if isMain, isServer || exitCode != nil || Servers.find(name) != nil { return true }
     return ImagePrograms.contains(name, in: repository)
       || ImagePrograms.forBuilding.contains(name) && tools == SystemPackage.forBuilding
   }
@@ -163,21 +163,21 @@ package struct Image: Sendable {
   }
 
   /// The lines that the image's program logs at startup.
-  package var greeting: String { recipe.greeting }
+  package var startupLog: String { recipe.startupLog }
 
   /// True when the image's program runs until it is stopped.
   package var isServer: Bool { recipe.isServer }
 
   /// True for a program specific to this image: the main program, or one that the recipe lists as
   /// an empty file in `/usr/bin`.
-  package func owns(_ name: String) -> Bool {
+  package func hasSpecificProgram(_ name: String) -> Bool {
     if FilePath.split(program).name == name { return true }
     guard case .node(let file)? = layer[SystemPackage.path(of: name)] else { return false }
     return file.content == .text("")
   }
 
-  /// The exit code of a program that only prints `greeting` and exits. Nil for other programs.
-  package var status: Int32? { recipe.status }
+  /// The exit code of a program that only prints `startupLog` and exits. Nil for other programs.
+  package var exitCode: Int32? { recipe.exitCode }
 
   /// Returns the HTTP response bodies by path for a port. The result is empty for an open port
   /// without pages, and nil if nothing listens.

@@ -93,7 +93,7 @@ extension Image {
         continue
       }
       if word.contains("/") {
-        paths.append(FilePath.absolute(word, in: folder))
+        paths.append(FilePath.absolute(word, in: workingDirectory))
       } else if name == "postgres", base == .debian {
         paths.append("/usr/lib/postgresql/\(majorVersion)/bin/postgres")
       } else {

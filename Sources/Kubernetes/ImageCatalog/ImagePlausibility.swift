@@ -19,7 +19,7 @@ enum ImagePlausibility {
     var words: ArraySlice<Substring> = tag.split(separator: "-", omittingEmptySubsequences: false)[
       ...]
     if let version = words.first.flatMap({ ImageTags.Version($0.utf8) }) {
-      let series = recipe.tags.series.filter { !isOfficial || $0.hasLetter == version.hasLetter }
+      let series = recipe.tags.series.filter { !isOfficial || $0.hasVPrefix == version.hasVPrefix }
       let isUnversioned: Bool = recipe.tags.series.isEmpty && !isOfficial
       guard isUnversioned || isNear(version, series) else { return false }
       words.removeFirst()

@@ -20,7 +20,7 @@ package final class ImageRecipe: Sendable {
   /// Additional environment variables, by tag.
   let presets: [String: StringMap]
   /// The default working directory.
-  let folder: String
+  let workingDirectory: String
   let user: Int64
   /// Empty unless `USER` gives a name rather than a number.
   let userName: String
@@ -35,11 +35,11 @@ package final class ImageRecipe: Sendable {
   /// HTTP response bodies, by port and then by path.
   let pages: [Int32: [String: String]]
   /// Whole lines that its program logs when it starts.
-  let greeting: String
+  let startupLog: String
   /// True when the image's program runs until it is stopped.
   let isServer: Bool
-  /// The exit code of a program that only prints `greeting` and exits, such as `irb` without input.
-  let status: Int32?
+  /// The exit code of a program that only prints `startupLog` and exits, such as `irb` without input.
+  let exitCode: Int32?
   /// Packages that it adds to its base (`SystemPackage`), separated by spaces; `*` for all.
   let tools: String
   /// True if the default tags are built on `buildpack-deps`, which has more packages.
@@ -80,7 +80,7 @@ package final class ImageRecipe: Sendable {
     self.ports = ports
     self.environment = environment
     self.presets = presets
-    self.folder = folder
+    self.workingDirectory = folder
     self.user = user
     self.userName = userName
     self.users = users
@@ -93,9 +93,9 @@ package final class ImageRecipe: Sendable {
     }
     layer = FileTree(nodes + ImageUser.files(users, on: base))
     alpineLayer = users.isEmpty ? nil : FileTree(nodes + ImageUser.files(users, on: .alpine))
-    self.status = status
+    self.exitCode = status
     self.pages = pages
-    self.greeting = greeting.map { $0 + "\n" }.joined()
+    self.startupLog = greeting.map { $0 + "\n" }.joined()
     self.isServer = isServer ?? !ports.isEmpty
     self.tools = tools
     self.isForBuilding = isForBuilding
@@ -121,7 +121,7 @@ package final class ImageRecipe: Sendable {
     ports = configuration.exposedPorts.compactMap { Int32($0.prefix { $0 != "/" }) }
     environment = configuration.variables
     presets = [:]
-    folder = configuration.folder.isEmpty ? "/" : configuration.folder
+    workingDirectory = configuration.workingDirectory.isEmpty ? "/" : configuration.workingDirectory
     var files = baseImage?.layer ?? FileTree()
     for layer in image.layers {
       for (path, entry) in layer.files.all(below: "") { files[path] = entry }
@@ -142,9 +142,9 @@ package final class ImageRecipe: Sendable {
     users = accounts.users.map {
       ImageUser(name: $0.name, number: $0.number, group: ("", $0.group), home: $0.home)
     }
-    status = nil
+    exitCode = nil
     pages = baseRecipe?.pages ?? [:]
-    greeting = baseRecipe?.greeting ?? ""
+    startupLog = baseRecipe?.startupLog ?? ""
     isServer = baseRecipe?.isServer ?? false
     tools = baseImage?.tools ?? ""
     isForBuilding = false
@@ -172,7 +172,7 @@ struct ImageUser: Sendable {
   let name: String
   let number: Int64
   /// The user ID on Alpine, if it differs.
-  var small: Int64?
+  var alpineNumber: Int64?
   /// The primary group, if it differs from the user's name and ID. An empty name means that the
   /// base already has the group.
   var group: (name: String, number: Int64)?
@@ -181,7 +181,7 @@ struct ImageUser: Sendable {
   /// A directory that the user owns in addition to its home.
   var owns: String?
 
-  func number(on base: ImageBase) -> Int64 { base == .alpine ? small ?? number : number }
+  func number(on base: ImageBase) -> Int64 { base == .alpine ? alpineNumber ?? number : number }
 
   /// Returns the users' directories, and the base's `/etc/passwd` and `/etc/group` with the users
   /// appended.

@@ -2,7 +2,7 @@ import Resources
 
 extension ImageRegistry {
   /// Returns the error message that containerd 1.7 reports when it cannot pull an image.
-  package func refusal(of reference: String) -> String {
+  package func pullError(of reference: String) -> String {
     let name = ImageName(reference)
     let quotedName = quoted(name.normalized)
     let beginning =
@@ -45,7 +45,7 @@ extension ImageRegistry {
 
   /// Returns the kubelet's error message for a malformed image reference, or nil if the reference
   /// is well formed.
-  package static func invalidity(of reference: String) -> String? {
+  package static func referenceError(of reference: String) -> String? {
     let parts = reference.split(separator: "@", maxSplits: 1, omittingEmptySubsequences: false)
     let path = (parts.first ?? "").split(separator: "/", omittingEmptySubsequences: false)
     let last = (path.last ?? "").split(separator: ":", omittingEmptySubsequences: false)

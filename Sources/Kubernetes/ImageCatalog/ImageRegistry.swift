@@ -127,7 +127,7 @@ package struct ImageRegistry: Sendable {
 
   /// True once an image has been pushed or loaded, or a stand-in added. From then on, the image
   /// that a name resolves to can change.
-  package var hasBuilds: Bool {
+  package var hasCustomImages: Bool {
     !builds.isEmpty || !placeholders.isEmpty || !aliases.isEmpty || !loaded.isEmpty
   }
 
@@ -143,7 +143,7 @@ package struct ImageRegistry: Sendable {
   }
 
   /// Stores a pushed image, which every machine can then pull.
-  package mutating func take(_ image: DockerImage, as reference: String) {
+  package mutating func storePushed(_ image: DockerImage, as reference: String) {
     let name = ImageName(reference)
     let recipe = ImageRecipe(name.repository, image, on: find(image.base))
     builds[name.repository + ":" + name.tag] = (image, recipe)
@@ -156,11 +156,13 @@ package struct ImageRegistry: Sendable {
     let base = image?.base ?? .debian
     guard base.hasShell else { return false }
     let name = FilePath.split(program).name
-    if name == "bash" { return image?.brings(name) ?? true }
+    if name == "bash" { return image?.includesProgram(name) ?? true }
     if name == "ash", !base.isBusybox { return false }
-    if image?.owns(name) == true || image?.layer["/usr/local/bin/" + name] != nil { return true }
+    if image?.hasSpecificProgram(name) == true || image?.layer["/usr/local/bin/" + name] != nil {
+      return true
+    }
     if name == "busybox" { return base.isBusybox }
-    if image?.brings(name) == false { return false }
+    if image?.includesProgram(name) == false { return false }
     return hasShellProgram(name)
   }
 

@@ -110,11 +110,11 @@ extension ImageTags {
   /// A version number, with or without its `v`.
   struct Version: Hashable, Sendable {
     /// True if the version starts with `v`.
-    let hasLetter: Bool
+    let hasVPrefix: Bool
     let parts: [Int]
 
     private init(hasLetter: Bool, parts: [Int]) {
-      self.hasLetter = hasLetter
+      self.hasVPrefix = hasLetter
       self.parts = parts
     }
 
@@ -134,13 +134,13 @@ extension ImageTags {
         }
       }
       guard digits > 0 else { return nil }
-      hasLetter = letter
+      hasVPrefix = letter
       self.parts = parts
     }
 
     /// True when a tag names this series: a prefix of its version, or any release up to its last.
     func covers(_ tag: Version) -> Bool {
-      guard tag.hasLetter == hasLetter, tag.parts.count <= parts.count, let last = tag.parts.last
+      guard tag.hasVPrefix == hasVPrefix, tag.parts.count <= parts.count, let last = tag.parts.last
       else { return false }
       let index = tag.parts.count - 1
       guard tag.parts.dropLast().elementsEqual(parts.prefix(index)) else { return false }
@@ -151,19 +151,19 @@ extension ImageTags {
     /// Patch releases 0 through 6 are assumed to exist.
     func earlierMinor(_ tag: Version) -> Version? {
       let requested: [Int] = tag.parts.count == 2 ? tag.parts + [0] : tag.parts
-      guard tag.hasLetter == hasLetter, parts.count == 3, requested.count == 3,
+      guard tag.hasVPrefix == hasVPrefix, parts.count == 3, requested.count == 3,
         requested[0] == parts[0],
         requested[1] < parts[1], requested[2] <= 6
       else { return nil }
-      return Version(hasLetter: hasLetter, parts: requested)
+      return Version(hasLetter: hasVPrefix, parts: requested)
     }
 
     /// Returns the tag's version, with its missing components taken from this version.
     func narrowed(to tag: Version) -> Version {
-      Version(hasLetter: hasLetter, parts: tag.parts + parts.dropFirst(tag.parts.count))
+      Version(hasLetter: hasVPrefix, parts: tag.parts + parts.dropFirst(tag.parts.count))
     }
 
-    var text: String { (hasLetter ? "v" : "") + parts.map(String.init).joined(separator: ".") }
+    var text: String { (hasVPrefix ? "v" : "") + parts.map(String.init).joined(separator: ".") }
   }
 }
 

@@ -14,7 +14,7 @@ package enum ImageStandIn: Hashable, Sendable {
 extension ImageRegistry {
   /// Why an image cannot become a placeholder; nil if it can.
   package func placeholderProblem(_ reference: String) -> Text? {
-    if Self.invalidity(of: reference) != nil {
+    if Self.referenceError(of: reference) != nil {
       return Text("\(reference) is not a valid image name.", "\(reference) 不是有效的镜像名称。")
     }
     guard find(reference)?.isPlaceholder == false && !hasAlias(reference) || build(reference) != nil

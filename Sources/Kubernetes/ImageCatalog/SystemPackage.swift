@@ -99,7 +99,7 @@ package struct SystemPackage: Sendable {
 
 extension Image {
   /// True if the image includes a program. Also true for a program that is in no `SystemPackage`.
-  package func brings(_ program: String) -> Bool {
+  package func includesProgram(_ program: String) -> Bool {
     !SystemPackage.isMissing(program, on: base, with: tools)
       || layer[SystemPackage.path(of: program)] != nil
   }

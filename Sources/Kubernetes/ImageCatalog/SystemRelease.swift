@@ -72,7 +72,8 @@ package struct SystemRelease {
     case "/etc/shells":
       "# valid login shells\n/bin/sh\n" + (image.base == .alpine ? "/bin/ash\n" : "/bin/bash\n")
     case "/etc/profile": "# System-wide settings for login shells.\n"
-    case "/etc/ssl/certs/ca-certificates.crt" where image.base == .alpine || image.brings("curl"):
+    case "/etc/ssl/certs/ca-certificates.crt"
+    where image.base == .alpine || image.includesProgram("curl"):
       ""
     case "/etc/nsswitch.conf": "hosts: files dns\n"
     case "/etc/fstab": "# No file systems are configured.\n"

@@ -6,7 +6,7 @@ extension ImageRegistry {
   /// its name is clearly a mistake.
   package func limitation(pulling reference: String) -> Limitation? {
     let name = ImageName(reference)
-    guard find(name) == nil, Self.invalidity(of: reference) == nil, !hasPushed(name.repository)
+    guard find(name) == nil, Self.referenceError(of: reference) == nil, !hasPushed(name.repository)
     else { return nil }
     let mayExist: Bool =
       recipe(name.repository).map { ImagePlausibility.isPlausible(tag: name.tag, of: $0) }

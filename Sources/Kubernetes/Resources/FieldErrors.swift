@@ -19,7 +19,7 @@ public struct FieldErrors: Sendable {
   }
 
   /// One validation error: the field path, the machine-readable reason, and the whole message.
-  public struct Complaint: Hashable, Sendable {
+  public struct Entry: Hashable, Sendable {
     public let field: String
     public let reason: String
     /// The message without the field path in front.
@@ -28,7 +28,7 @@ public struct FieldErrors: Sendable {
     public var message: String { field + ": " + detail }
   }
 
-  public private(set) var complaints: [Complaint] = []
+  public private(set) var entries: [Entry] = []
 
   /// True when values are shown as JSON, as newer API servers do, instead of in Go's syntax.
   public private(set) var showsJSON: Bool = false
@@ -48,30 +48,30 @@ public struct FieldErrors: Sendable {
     return node.jsonLines(indent: "").joined()
   }
 
-  public var isEmpty: Bool { complaints.isEmpty }
+  public var isEmpty: Bool { entries.isEmpty }
 
   /// Adds the other's errors, except those that `known` has too.
   public mutating func append(_ other: FieldErrors, except known: FieldErrors = FieldErrors()) {
-    let skipped = Set<Complaint>(known.complaints)
-    complaints += other.complaints.filter { !skipped.contains($0) }
+    let skipped = Set<Entry>(known.entries)
+    entries += other.entries.filter { !skipped.contains($0) }
   }
 
   /// The same errors in the order of their messages.
   func sorted() -> FieldErrors {
-    FieldErrors(complaints.sorted { $0.message.precedes($1.message) })
+    FieldErrors(entries.sorted { $0.message.precedes($1.message) })
   }
 
-  private init(_ complaints: [Complaint]) { self.complaints = complaints }
+  private init(_ complaints: [Entry]) { self.entries = complaints }
 
   private mutating func add(_ field: String, _ reason: String, _ detail: String) {
-    complaints.append(Complaint(field: field, reason: reason, detail: detail))
+    entries.append(Entry(field: field, reason: reason, detail: detail))
   }
 
   /// Attaches a fact to the latest error, or to all errors from index `start` on. An error keeps a
   /// fact that it already has.
   public mutating func note(_ fact: Fact, from start: Int? = nil) {
-    for index in complaints.indices.dropFirst(start ?? max(0, complaints.count - 1)) {
-      complaints[index].fact = complaints[index].fact ?? fact
+    for index in entries.indices.dropFirst(start ?? max(0, entries.count - 1)) {
+      entries[index].fact = entries[index].fact ?? fact
     }
   }
 

@@ -39,7 +39,7 @@ struct Assessment: Sendable {
   var spareSlots: [Int32] = []
   var sparePoints: [Int64] = []
   /// The default spreading for pods without topology spread constraints.
-  private(set) var spread: PodTopologySpread.SystemRules?
+  private(set) var spread: PodTopologySpread.DefaultConstraints?
   // The snapshot's state at the last `update`.
   private var seenChangeCount = 0
   private var companionsRevision = -1
@@ -68,7 +68,7 @@ struct Assessment: Sendable {
       rejections = []
       rejectedCount = 0
       unevaluated = entries.indices.map { Int32($0) }
-      spread = PodTopologySpread.SystemRules(demand.content, snapshot)
+      spread = PodTopologySpread.DefaultConstraints(demand.content, snapshot)
       companionsRevision = snapshot.companions.revision
       isInitialized = true
     }
@@ -94,14 +94,14 @@ struct Assessment: Sendable {
       if snapshot.slots[Int(slot)] == nil {
         entries[Int(slot)].rejection = Entry.nodeRemoved
       } else {
-        ask(Int(slot), snapshot)
+        evaluate(Int(slot), snapshot)
       }
     }
     unevaluated.removeAll(keepingCapacity: true)
   }
 
   /// Runs the local filters and scores for a node, which must have no cached result.
-  mutating func ask(_ slot: Int, _ snapshot: NodeSnapshot) {
+  mutating func evaluate(_ slot: Int, _ snapshot: NodeSnapshot) {
     let sharedDemand = demand
     if let rejection = Cycle.localRejection(sharedDemand.content, snapshot[slot]) {
       rejectedCount += 1
@@ -121,18 +121,18 @@ struct Assessment: Sendable {
 
   /// The rejected nodes of a search, with indexes in `rejections`, and the number of nodes
   /// examined.
-  struct Round {
+  struct SearchResult {
     var rejected: [(slot: Int32, rejection: Int32)] = []
     var examined = 0
   }
 
   /// Filters the slots in `order` from the index `start`, wrapping around, until `wanted` nodes are
   /// feasible.
-  mutating func goRound(
+  mutating func search(
     _ order: [Int32], from start: Int, wanted: Int, _ snapshot: NodeSnapshot,
     into feasible: inout [Int32]
-  ) -> Round {
-    var round = Round()
+  ) -> SearchResult {
+    var round = SearchResult()
     evaluateIfFew(snapshot)
     if unevaluated.isEmpty, rejectedCount == 0 {
       // No node rejects the pod, so the next `wanted` nodes are feasible.
@@ -151,7 +151,7 @@ struct Assessment: Sendable {
       order.withUnsafeBufferPointer { order in
         while round.examined < order.count && count < wanted {
           let slot = order[position]
-          if entries[Int(slot)].rejection == Entry.notEvaluated { ask(Int(slot), snapshot) }
+          if entries[Int(slot)].rejection == Entry.notEvaluated { evaluate(Int(slot), snapshot) }
           let result = entries[Int(slot)].rejection
           if result < 0 {
             feasible[count] = slot

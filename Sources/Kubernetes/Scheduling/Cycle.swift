@@ -8,34 +8,34 @@ struct Cycle: Sendable {
   let pod: Object<Pod>
   let sharedDemand: PodDemand
   var spread: PodTopologySpread.FilterState?
-  var neighbours: InterPodAffinity.FilterState?
+  var podAffinity: InterPodAffinity.FilterState?
   var volumes: VolumeBinding.State?
   /// True if another pod already uses one of this pod's ReadWriteOncePod claims.
   var isClaimTaken = false
   /// The only nodes to consider, and the plugin that restricted them (`PreFilterResult`).
   var onlyNodes: (names: [String], plugin: String)?
   /// A PreFilter rejection, which applies to every node.
-  var obstacle: Rejection?
+  var preFilterRejection: Rejection?
 
   /// Runs the PreFilter plugins (`RunPreFilterPlugins`).
   init(_ pod: Object<Pod>, _ demand: PodDemand, _ snapshot: NodeSnapshot) {
     self.pod = pod
     sharedDemand = demand
     if demand.content.runsFilter(NodeAffinity.name) { NodeAffinity.prepare(&self) }
-    if obstacle != nil { return }
+    if preFilterRejection != nil { return }
     VolumeRestrictions.prepare(&self, snapshot)
-    if obstacle != nil { return }
+    if preFilterRejection != nil { return }
     VolumeBinding.prepare(&self, snapshot)
-    if obstacle != nil { return }
+    if preFilterRejection != nil { return }
     spread = PodTopologySpread.FilterState(demand.content, snapshot)
-    neighbours = InterPodAffinity.FilterState(pod, demand.content, snapshot)
+    podAffinity = InterPodAffinity.FilterState(pod, demand.content, snapshot)
   }
 
   /// The pod's demand, read in place because the struct is large.
   var demand: PodDemand.Content { _read { yield sharedDemand.content } }
 
   /// True when each node's filter result depends on that node alone.
-  var isLocal: Bool { spread == nil && neighbours == nil && volumes == nil }
+  var isLocal: Bool { spread == nil && podAffinity == nil && volumes == nil }
 
   /// The first rejection by the local filters, which depend only on the demand and this node.
   static func localRejection(_ demand: PodDemand.Content, _ info: NodeRecord) -> Rejection? {
@@ -55,7 +55,7 @@ struct Cycle: Sendable {
   }
 
   /// The first rejection by the filters that also depend on other nodes or on volumes.
-  func remoteRejection(_ info: NodeRecord, _ snapshot: NodeSnapshot) -> Rejection? {
+  func nonLocalRejection(_ info: NodeRecord, _ snapshot: NodeSnapshot) -> Rejection? {
     if let volumes {
       if let rejection = VolumeRestrictions.filter(self), demand.runsFilter(rejection.plugin) {
         return rejection
@@ -76,7 +76,7 @@ struct Cycle: Sendable {
     if let rejection = spread?.filter(demand, info), demand.runsFilter(rejection.plugin) {
       return rejection
     }
-    return demand.runsFilter(InterPodAffinity.name) ? neighbours?.filter(demand, info) : nil
+    return demand.runsFilter(InterPodAffinity.name) ? podAffinity?.filter(demand, info) : nil
   }
 
   func rejection(_ info: NodeRecord, _ snapshot: NodeSnapshot) -> Rejection? {
@@ -84,7 +84,7 @@ struct Cycle: Sendable {
       return rejection
     }
     if let rejection = Cycle.localRejection(demand, info) { return rejection }
-    return remoteRejection(info, snapshot)
+    return nonLocalRejection(info, snapshot)
   }
 
   /// Updates the state as if a pod were added to a node (`sign` 1) or removed from it (`sign` -1),
@@ -92,7 +92,7 @@ struct Cycle: Sendable {
   mutating func assume(_ other: NodeRecord.Placed, on node: Object<Node>, sign: Int64) {
     let demand = demand
     spread?.assume(other, on: node, demand, sign: sign)
-    neighbours?.assume(other, on: node, pod, sign: sign)
+    podAffinity?.assume(other, on: node, pod, sign: sign)
   }
 
   /// Runs all filters, both with and without the nominated pods of equal or higher priority.

@@ -38,7 +38,9 @@ struct Objection {
   /// the non-local filters are limited to their first.
   static func all(_ cycle: Cycle, _ info: NodeRecord, _ snapshot: NodeSnapshot) -> [Objection] {
     let local = [TaintToleration.filter, NodeAffinity.filter, NodePorts.filter]
-    let rest = [NodeResourcesFit.filter(cycle.demand, info), cycle.remoteRejection(info, snapshot)]
+    let rest = [
+      NodeResourcesFit.filter(cycle.demand, info), cycle.nonLocalRejection(info, snapshot),
+    ]
     return (local.map { $0(cycle.demand, info) } + rest)
       .compactMap { $0 }.filter { cycle.demand.runsFilter($0.plugin) }
       .map { Objection(cycle: cycle, info: info, snapshot: snapshot, rejection: $0) }
@@ -65,7 +67,7 @@ struct Objection {
   /// The cause of the rejection; nil if none is found here, in which case the pod's claims explain
   /// it.
   var reason: Reason? {
-    let needs: RequiredNodeAffinity = cycle.demand.nodeNeeds
+    let needs: RequiredNodeAffinity = cycle.demand.requiredNodeAffinity
     func misses(_ term: NodeTerm) -> Int {
       term.labels.requirements.count { !Selector([$0]).matches(labels) }
     }
@@ -79,7 +81,8 @@ struct Objection {
     case NodeResourcesFit.name where !scarce.isEmpty: resourceReason
     case VolumeBinding.name: volumeReason
     case PodTopologySpread.name: spreadReason
-    case InterPodAffinity.name: cycle.neighbours?.isNear(labels) == false ? affinity : antiAffinity
+    case InterPodAffinity.name:
+      cycle.podAffinity?.satisfiesAffinity(labels) == false ? affinity : antiAffinity
     default:
       Reason(
         .init(pod), .denied(Setting(info.node), by: .program(plugin)),
@@ -128,7 +131,7 @@ struct Objection {
     -> Reason?
   {
     let all: [Object<Node>] = [info.node] + snapshot.nodes.map(\.node)
-    let selected: [Object<Node>] = all.filter(cycle.demand.nodeNeeds.match)
+    let selected: [Object<Node>] = all.filter(cycle.demand.requiredNodeAffinity.match)
     guard let miss = Mismatch.labels(selector, among: selected.isEmpty ? all : selected)?.mismatch
     else { return nil }
     let key: String = selector.requirements.first { $0.text == miss.wanted }?.key ?? ""
@@ -163,7 +166,7 @@ struct Objection {
 
   /// The first resource that the node has too little of; empty if there is none.
   private var scarce: String {
-    pod.requests.map { $0.0 }.first(where: rejection.scarce.contains) ?? ""
+    pod.requests.map { $0.0 }.first(where: rejection.insufficientResources.contains) ?? ""
   }
 
   private func amount(_ all: Amounts) -> Int64 {

@@ -12,7 +12,7 @@ struct Placement {
   var assessment: Assessment
   var cycle: Cycle
   /// The number of feasible nodes at which the search stops.
-  let wanted: Int
+  let feasibleLimit: Int
   /// True when nodes are scored even if only one is feasible.
   var scoresAlways = false
 
@@ -37,7 +37,7 @@ struct Placement {
     self.nominated = nominated
     self.assessment = Assessment(assessment.demand)
     cycle = Cycle(pod, assessment.demand, sharedSnapshot.wrappedValue)
-    wanted = Sampling.wanted(
+    feasibleLimit = Sampling.feasibleNodesToFind(
       of: sharedSnapshot.wrappedValue.nodeCount,
       percentage: assessment.demand.content.profile?.percentage ?? 0)
     take(&assessment)
@@ -64,7 +64,7 @@ struct Placement {
   /// Filters the nodes from the index `start`, wrapping around, until enough are feasible
   /// (`findNodesThatFitPod`). A nominated node is tried first.
   mutating func find(from start: Int) {
-    if cycle.obstacle != nil { return }
+    if cycle.preFilterRejection != nil { return }
     let nominee = pod.body.status.nominatedNodeName
     if !nominee.isEmpty, let slot = snapshot.slot(of: nominee), accepts(slot) {
       feasible = [Int32(slot)]
@@ -78,7 +78,7 @@ struct Placement {
     let order = snapshot.order
     var index = order.isEmpty ? 0 : start % order.count
     if nominated.isEmpty, cycle.isLocal { return findLocally(order, from: index) }
-    while examined < order.count && feasible.count < wanted {
+    while examined < order.count && feasible.count < feasibleLimit {
       examine(Int(order[index]))
       index += 1
       if index == order.count { index = 0 }
@@ -88,8 +88,8 @@ struct Placement {
   /// The same search when each node's result is independent and no pods are nominated, which is the
   /// usual case.
   private mutating func findLocally(_ order: [Int32], from start: Int) {
-    let round = assessment.goRound(
-      order, from: start, wanted: wanted, sharedSnapshot.wrappedValue, into: &feasible)
+    let round = assessment.search(
+      order, from: start, wanted: feasibleLimit, sharedSnapshot.wrappedValue, into: &feasible)
     rejected = round.rejected.map { ($0.slot, assessment.rejection($0.rejection)) }
     examined = round.examined
   }
@@ -109,7 +109,7 @@ struct Placement {
       }
     }
     if assessment.entries[slot].rejection == Assessment.Entry.notEvaluated {
-      assessment.ask(slot, sharedSnapshot.wrappedValue)
+      assessment.evaluate(slot, sharedSnapshot.wrappedValue)
     }
     let rejectionIndex = assessment.entries[slot].rejection
     if rejectionIndex >= 0 {
@@ -117,7 +117,7 @@ struct Placement {
     } else if cycle.isLocal {
       feasible.append(Int32(slot))
     } else {
-      record(slot, cycle.remoteRejection(snapshot[slot], snapshot))
+      record(slot, cycle.nonLocalRejection(snapshot[slot], snapshot))
     }
   }
 
@@ -127,7 +127,7 @@ struct Placement {
       return
     }
     if assessment.entries[slot].rejection == Assessment.Entry.notEvaluated {
-      assessment.ask(slot, sharedSnapshot.wrappedValue)
+      assessment.evaluate(slot, sharedSnapshot.wrappedValue)
     }
     feasible.append(Int32(slot))
   }
@@ -235,7 +235,7 @@ extension Placement {
     var verdict = Verdict(pod.key)
     verdict.nodeCount = snapshot.nodeCount
     verdict.examined = examined
-    if let obstacle = cycle.obstacle {
+    if let obstacle = cycle.preFilterRejection {
       verdict.obstacle = obstacle.reasons.joined(separator: ", ")
       verdict.others = obstacle
       return verdict
@@ -272,7 +272,7 @@ extension Placement {
 enum Sampling {
   /// The number of feasible nodes to find. A `percentage` of 0 selects the default, which falls
   /// from 50% to 5% as the cluster grows.
-  static func wanted(of nodes: Int, percentage: Int = 0) -> Int {
+  static func feasibleNodesToFind(of nodes: Int, percentage: Int = 0) -> Int {
     if nodes < 100 { return nodes }
     let effectivePercentage = percentage > 0 ? percentage : max(5, 50 - nodes / 125)
     return max(100, nodes * effectivePercentage / 100)

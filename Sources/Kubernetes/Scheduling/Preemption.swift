@@ -66,7 +66,8 @@ struct Preemption {
         PreemptionChoice(
           preemptor: placement.pod, best: best, criterion: criterion,
           others: Array(candidates.filter { $0.slot != best.slot }.prefix(3)),
-          scarce: placement.rejected.first { $0.slot == best.slot }?.rejection.scarce ?? []))
+          scarce: placement.rejected.first { $0.slot == best.slot }?.rejection.insufficientResources
+            ?? []))
     }
     let others = Rejection("", .unresolvable, "Preemption is not helpful for scheduling")
     let count = snapshot.nodeCount
@@ -131,7 +132,7 @@ struct Preemption {
   }
 
   private func take(_ victim: NodeRecord.Placed, off info: inout NodeRecord, _ cycle: inout Cycle) {
-    guard let index = info.place(of: victim.pod.key) else { return }
+    guard let index = info.podIndex(of: victim.pod.key) else { return }
     _ = info.removePod(at: index)
     cycle.assume(victim, on: info.node, sign: -1)
   }

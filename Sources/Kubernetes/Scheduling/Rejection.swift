@@ -12,7 +12,7 @@ package struct Rejection: Hashable, Sendable {
   package let code: Code
   package let reasons: [String]
   /// The resources that the node has too little of.
-  var scarce: [String] = []
+  var insufficientResources: [String] = []
 
   package init(_ plugin: String, _ code: Code, _ reasons: [String]) {
     self.plugin = plugin

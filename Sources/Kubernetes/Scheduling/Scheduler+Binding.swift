@@ -11,19 +11,19 @@ extension Scheduler {
     if !claims.isEmpty {
       switch bindVolumes(claims, of: pod, on: binding.node, &effects) {
       case .bound: break
-      case .waiting: return claimants.append(binding)
+      case .waiting: return bindingsAwaitingVolumes.append(binding)
       case .conflict: return abandon(binding, &effects)
       }
     }
-    tickets += 1
-    bindings[tickets] = binding
+    lastTicket += 1
+    bindings[lastTicket] = binding
     var request = Request(.create, Catalog.pods, namespace: pod.namespace, name: pod.name)
     request.subresource = "binding"
     request.user = .scheduler
     request.manager = "kube-scheduler"
     request.body = .binding(node: binding.node)
     request.rationale = binding.rationale
-    effects.send(request, Ticket(tickets))
+    effects.send(request, Ticket(lastTicket))
     effects.note(.placed(binding.pod, on: binding.node))
   }
 
@@ -32,7 +32,7 @@ extension Scheduler {
       if isLeader { start(&effects) }
       return
     }
-    if reflectors.receive(response, ticket, &effects) { return stayAwake(&effects) }
+    if reflectors.receive(response, ticket, &effects) { return setTimers(&effects) }
     if let write = volumeWrites.removeValue(forKey: ticket.number) {
       if response.failure != nil { revert(write, &effects) }
       return
@@ -49,20 +49,20 @@ extension Scheduler {
 
   /// Undoes a failed binding and requeues the pod, unless it is gone (`handleBindingCycleError`).
   mutating func abandon(_ binding: Binding, _ effects: inout Effects) {
-    if queue[binding.pod]?.place == .binding {
+    if queue[binding.pod]?.subqueue == .binding {
       snapshot.remove(binding.pod)
-      queue.park(binding.pod, [], at: effects.now)
-      retryLater(queue.move(at: effects.now) { $0.objectors.isEmpty }, &effects)
+      queue.markUnschedulable(binding.pod, [], at: effects.now)
+      retryLater(queue.move(at: effects.now) { $0.rejectingPlugins.isEmpty }, &effects)
     }
-    tell([.podGone], &effects)
-    stayAwake(&effects)
+    retryPods([.podGone], &effects)
+    setTimers(&effects)
   }
 
   /// Retries the bindings that were waiting for their claims.
-  mutating func bindClaimants(_ effects: inout Effects) {
-    let waiting = claimants
-    claimants = []
-    for binding in waiting where queue[binding.pod]?.place == .binding {
+  mutating func retryVolumeWaiters(_ effects: inout Effects) {
+    let waiting = bindingsAwaitingVolumes
+    bindingsAwaitingVolumes = []
+    for binding in waiting where queue[binding.pod]?.subqueue == .binding {
       bind(binding, &effects)
     }
   }

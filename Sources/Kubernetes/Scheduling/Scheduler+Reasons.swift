@@ -35,7 +35,7 @@ extension Scheduler {
     let claims = cycle.demand.claims.map { ObjectKey(pod.namespace, $0) }
       .map { Reason.Subject.object(kind: Catalog.claims, $0) }
     var text = Text("\(pod.title) has no node yet", "\(pod.title) 还没有节点")
-    if nearest.isEmpty || cycle.obstacle != nil {
+    if nearest.isEmpty || cycle.preFilterRejection != nil {
       if snapshot.nodeCount == 0 { text = Text("The cluster has no nodes", "集群中没有节点") }
       let severity: Reason.Severity = snapshot.nodeCount == 0 ? .fault : .waiting
       return [

@@ -82,11 +82,11 @@ extension Scheduler {
     } else {
       snapshot.storage.assume(node: nil, for: write.claim)
     }
-    for binding in claimants
+    for binding in bindingsAwaitingVolumes
     where binding.pod.namespace == write.claim.namespace
       && queue[binding.pod]?.demand.content.claims.contains(write.claim.name) == true
     {
-      claimants.removeAll { $0.pod == binding.pod }
+      bindingsAwaitingVolumes.removeAll { $0.pod == binding.pod }
       abandon(binding, &effects)
     }
   }
@@ -102,8 +102,8 @@ extension Scheduler {
     request.manager = "kube-scheduler"
     request.body = .tree(change)
     request.rationale = rationale
-    tickets += 1
-    volumeWrites[tickets] = write
-    effects.send(request, Ticket(tickets))
+    lastTicket += 1
+    volumeWrites[lastTicket] = write
+    effects.send(request, Ticket(lastTicket))
   }
 }

@@ -24,16 +24,16 @@ extension Scheduler {
     case let node as Object<Node>: receive(node, isDeleted: isDeleted, &effects)
     default: receive(companion: event.record, isDeleted: isDeleted, &effects)
     }
-    stayAwake(&effects)
+    setTimers(&effects)
   }
 
   private mutating func receive(_ node: Object<Node>, isDeleted: Bool, _ effects: inout Effects) {
     if isDeleted { return snapshot.remove(node) }
-    if let known = snapshot.info(of: node.name)?.node, !known.differsForPods(from: node) {
+    if let known = snapshot.info(of: node.name)?.node, !known.hasSchedulingChanges(from: node) {
       return
     }
     snapshot.set(node)
-    if let slot = snapshot.slot(of: node.name) { tell([.node(slot: slot)], &effects) }
+    if let slot = snapshot.slot(of: node.name) { retryPods([.node(slot: slot)], &effects) }
   }
 
   private mutating func receive(
@@ -62,15 +62,15 @@ extension Scheduler {
       snapshot.companions.setBudget(key, isDeleted ? nil : DisruptionBudget(record))
     case "persistentvolumeclaims":
       snapshot.storage.setClaim(key, isDeleted ? nil : record)
-      bindClaimants(&effects)
-      tell([.storage], &effects)
+      retryVolumeWaiters(&effects)
+      retryPods([.storage], &effects)
     case "persistentvolumes":
       snapshot.storage.setVolume(record.name, isDeleted ? nil : record)
-      bindClaimants(&effects)
-      tell([.storage], &effects)
+      retryVolumeWaiters(&effects)
+      retryPods([.storage], &effects)
     case "storageclasses.storage.k8s.io":
       snapshot.storage.setClass(record.name, isDeleted ? nil : record)
-      tell([.storage], &effects)
+      retryPods([.storage], &effects)
     default: break
     }
   }
@@ -82,9 +82,9 @@ extension Scheduler {
     if isDeleted || pod.body.isTerminal {
       queue.remove(key)
       nominations.remove(key)
-      claimants.removeAll { $0.pod == key }
+      bindingsAwaitingVolumes.removeAll { $0.pod == key }
       if isDeleted { verdicts.forget(key) }
-      if snapshot.remove(key) { tell([.podGone], &effects) }
+      if snapshot.remove(key) { retryPods([.podGone], &effects) }
     } else if !pod.body.spec.nodeName.isEmpty {
       receive(bound: pod, &effects)
     } else if hasProfile(pod.body.spec.schedulerName) {
@@ -99,13 +99,13 @@ extension Scheduler {
       queue.remove(key)
       nominations.remove(key)
     }
-    switch kept.wrappedValue.update(pod, &demands) {
-    case .unchanged: if waiting != nil { tell([.podPlaced], &effects) }
-    case .changed: tell([.podGone], &effects)
+    switch sharedSnapshot.wrappedValue.update(pod, &demands) {
+    case .unchanged: if waiting != nil { retryPods([.podPlaced], &effects) }
+    case .changed: retryPods([.podGone], &effects)
     case .unknown:
       snapshot.add(
         pod, waiting?.demand ?? demands.demand(of: pod), to: pod.body.spec.nodeName)
-      tell([.podPlaced], &effects)
+      retryPods([.podPlaced], &effects)
     }
   }
 
@@ -116,7 +116,7 @@ extension Scheduler {
       let demand = demands.demand(of: pod)
       var entry = SchedulingQueue.Entry(pod: pod, demand: demand)
       if SchedulingGates.isHeld(pod) {
-        entry.place = .gated
+        entry.subqueue = .gated
         return queue.set(key, to: entry)
       }
       queue.set(key, to: entry)
@@ -132,7 +132,7 @@ extension Scheduler {
     if isChanged { entry.demand = demands.demand(of: pod) }
     queue.set(key, to: entry)
     guard isChanged else { return }
-    switch entry.place {
+    switch entry.subqueue {
     case .gated where !SchedulingGates.isHeld(pod): queue.activate(key, at: effects.now)
     case .unschedulable:
       retryLater(queue.backOff(key, at: effects.now), &effects)
@@ -141,7 +141,7 @@ extension Scheduler {
   }
 
   /// Retries the pods that these changes may have made schedulable.
-  mutating func tell(_ changes: [ClusterChange], _ effects: inout Effects) {
+  mutating func retryPods(_ changes: [ClusterChange], _ effects: inout Effects) {
     guard queue.hasUnschedulable else { return }
     let snapshot = snapshot
     let soonest = queue.move(at: effects.now) { entry in
@@ -153,7 +153,7 @@ extension Scheduler {
 
 extension Object where K == Node {
   /// True when a node field that plugins read has changed; heartbeats do not count.
-  func differsForPods(from other: Object<Node>) -> Bool {
+  func hasSchedulingChanges(from other: Object<Node>) -> Bool {
     body.spec != other.body.spec || metadata.labels != other.metadata.labels
       || body.status.allocatable != other.body.status.allocatable
       || body.status.images != other.body.status.images

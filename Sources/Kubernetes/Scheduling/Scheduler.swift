@@ -26,7 +26,7 @@ package struct Scheduler: Sendable {
 
   /// The storage of `snapshot`. It is boxed because a copy would retain each of its two dozen
   /// references.
-  var kept = Shared(wrappedValue: NodeSnapshot())
+  var sharedSnapshot = Shared(wrappedValue: NodeSnapshot())
   package internal(set) var queue = SchedulingQueue()
   var demands = DemandCache()
   var nominations = Nominations()
@@ -34,10 +34,10 @@ package struct Scheduler: Sendable {
   /// The binding requests in flight, by ticket.
   var bindings = PagedDictionary<Int, Binding>()
   /// The bindings that are deferred until their pods' claims are bound.
-  var claimants: [Binding] = []
+  var bindingsAwaitingVolumes: [Binding] = []
   /// The writes to claims and volumes that the snapshot already assumes, by ticket.
   var volumeWrites: [Int: VolumeWrite] = [:]
-  var tickets = 0
+  var lastTicket = 0
   var recorder = EventRecorder(component: Scheduler.name)
   var reflectors = Reflectors(.scheduler, .scheduler)
   package var elector: Elector?
@@ -48,8 +48,8 @@ package struct Scheduler: Sendable {
   private var hasFlushTimer = false
 
   package internal(set) var snapshot: NodeSnapshot {
-    _read { yield kept.wrappedValue }
-    _modify { yield &kept.wrappedValue }
+    _read { yield sharedSnapshot.wrappedValue }
+    _modify { yield &sharedSnapshot.wrappedValue }
   }
 
   package init(seed: UInt64) { random = Random(seed: seed).derived(2) }
@@ -118,12 +118,12 @@ package struct Scheduler: Sendable {
       retryLater(queue.moveLeftovers(at: effects.now), &effects)
     default: break
     }
-    stayAwake(&effects)
+    setTimers(&effects)
   }
 
   /// Sets the timers for the next scheduling cycle and for retrying unschedulable pods, if they are
   /// needed and not yet set.
-  mutating func stayAwake(_ effects: inout Effects) {
+  mutating func setTimers(_ effects: inout Effects) {
     if queue.hasNext, !hasScheduleTimer, reflectors.hasSynced {
       hasScheduleTimer = true
       effects.wake(.scheduler, .schedule, afterMicroseconds: Self.cycleTime)
@@ -160,7 +160,7 @@ package struct Scheduler: Sendable {
     var verdict: Verdict
     var slot: Int?
     /// The plugins that rejected the pod, which determine the cluster changes that retry it.
-    var objectors: [String] = []
+    var rejectingPlugins: [String] = []
     var rationale: Rationale?
     var preemption: PreemptionChoice?
     /// True when the pod's nomination is to be cleared.
@@ -169,8 +169,8 @@ package struct Scheduler: Sendable {
 
   private mutating func decide(_ entry: SchedulingQueue.Entry, at now: Instant) -> Decision {
     var assessment = demands.takeAssessment(of: entry.demand)
-    assessment.update(kept.wrappedValue)
-    var placement = Placement(entry.pod, kept, nominations, &assessment)
+    assessment.update(sharedSnapshot.wrappedValue)
+    var placement = Placement(entry.pod, sharedSnapshot, nominations, &assessment)
     placement.find(from: nextStartIndex)
     if snapshot.nodeCount > 0 {
       nextStartIndex = (nextStartIndex + placement.examined) % snapshot.nodeCount
@@ -201,12 +201,12 @@ package struct Scheduler: Sendable {
     _ placement: Placement, at now: Instant, _ decision: inout Decision
   ) {
     var plugins: [String] = []
-    if let obstacle = placement.cycle.obstacle { plugins.append(obstacle.plugin) }
+    if let obstacle = placement.cycle.preFilterRejection { plugins.append(obstacle.plugin) }
     if let only = placement.cycle.onlyNodes { plugins.append(only.plugin) }
     for item in placement.rejected where !plugins.contains(item.rejection.plugin) {
       plugins.append(item.rejection.plugin)
     }
-    decision.objectors = plugins
+    decision.rejectingPlugins = plugins
     if placement.cycle.demand.profile?.preempts == false { return }
     switch Preemption(placement, at: now).run(&random) {
     case .hopeless(let reason):
@@ -230,7 +230,7 @@ package struct Scheduler: Sendable {
     snapshot.add(entry.pod, entry.demand, to: node)
     nominations.remove(key)
     var bound = entry
-    bound.place = .binding
+    bound.subqueue = .binding
     queue.set(key, to: bound)
     if decision.verdict.nodeCount > 0 { verdicts.keep(decision.verdict) }
     bind(Binding(pod: key, node: node, rationale: decision.rationale), &effects)
@@ -240,7 +240,7 @@ package struct Scheduler: Sendable {
     _ entry: SchedulingQueue.Entry, _ decision: Decision, _ effects: inout Effects
   ) {
     let key = entry.pod.key
-    queue.park(key, decision.objectors, at: effects.now)
+    queue.markUnschedulable(key, decision.rejectingPlugins, at: effects.now)
     verdicts.keep(decision.verdict)
     var nomination: String?
     if let preemption = decision.preemption {

@@ -25,6 +25,6 @@ public struct Change: Sendable {
 
 /// The error for a read from a revision that etcd has already compacted (410 Gone).
 public struct Compacted: Error, Sendable {
-  public let asked: Int64
+  public let requested: Int64
   public let oldest: Int64
 }

@@ -104,7 +104,7 @@ public struct Store: Sendable {
   private mutating func set(_ kind: Int, _ key: ObjectKey, to record: (any Record)?) -> (
     any Record
   )? {
-    guard let (slot, old) = tables[kind].place(key, record) else { return nil }
+    guard let (slot, old) = tables[kind].update(key, record) else { return nil }
     if kind == Catalog.events { eventIndex.update(slot: slot, from: old, to: record) }
     return old
   }
@@ -123,7 +123,7 @@ public struct Store: Sendable {
   }
 
   /// Advances the revision for an etcd write that changes no API object.
-  public mutating func passRevision() { revision += 1 }
+  public mutating func skipRevision() { revision += 1 }
 
   public func latestRevision(of kind: Int) -> Int64 { latest[kind] }
 
@@ -143,7 +143,7 @@ public struct Store: Sendable {
   /// The changes after a revision, oldest first.
   public func changes(since revision: Int64) throws(Compacted) -> Slice<History> {
     guard revision >= compactedRevision else {
-      throw Compacted(asked: revision, oldest: compactedRevision)
+      throw Compacted(requested: revision, oldest: compactedRevision)
     }
     return history[firstIndex(after: revision)...]
   }
@@ -153,7 +153,7 @@ public struct Store: Sendable {
   public func reverted(to revision: Int64) -> Store? {
     guard let later = try? changes(since: revision) else { return nil }
     var copy: Store = self
-    for change in later.reversed() { _ = copy.tables[change.kind].place(change.key, change.old) }
+    for change in later.reversed() { _ = copy.tables[change.kind].update(change.key, change.old) }
     return copy
   }
 

@@ -38,11 +38,11 @@ public struct Table: Sendable {
   /// Stores an object, or removes it if `record` is nil. Returns the previous version.
   @discardableResult
   public mutating func set(_ key: ObjectKey, to record: (any Record)?) -> (any Record)? {
-    place(key, record)?.old
+    update(key, record)?.old
   }
 
   /// Like `set`, but also returns the slot. Returns nil when asked to remove a missing object.
-  public mutating func place(
+  public mutating func update(
     _ key: ObjectKey, _ record: (any Record)?
   ) -> (slot: Int, old: (any Record)?)? {
     let hash = key.hash

@@ -53,7 +53,7 @@ extension GoTemplateParser {
       case "range": return (try range(), nil)
       case "template": return (try invocation(), nil)
       case "block": return (try block(), nil)
-      case "break", "continue": return (try leave(token.text), nil)
+      case "break", "continue": return (try loopControl(token.text), nil)
       case "end":
         try expectRightDelimiter("end")
         return (nil, .end)
@@ -72,7 +72,7 @@ extension GoTemplateParser {
   }
 
   /// Parses the rest of `{{break}}` or `{{continue}}`.
-  mutating func leave(_ word: String) throws(GoTemplateError) -> GoTemplateNode {
+  mutating func loopControl(_ word: String) throws(GoTemplateError) -> GoTemplateNode {
     let token = takeNonSpace()
     guard token.kind == .rightDelimiter else { throw unexpected(token, "{{\(word)}}") }
     guard rangeDepth > 0 else { throw error("{{\(word)}} outside {{range}}") }
@@ -89,11 +89,11 @@ extension GoTemplateParser {
     if ending == .otherwise {
       if peekNonSpace.kind == .keyword, peekNonSpace.text == word {
         takeNonSpace()
-        try deeper()
+        try increaseDepth()
         otherwise = [try condition(isWith: isWith)]
         depth -= 1
       } else {
-        otherwise = try lastList()
+        otherwise = try elseList()
       }
     }
     return .condition(pipe, isWith: isWith, then: then, otherwise: otherwise)
@@ -106,12 +106,12 @@ extension GoTemplateParser {
     rangeDepth += 1
     let (body, ending) = try nestedList()
     rangeDepth -= 1
-    let otherwise = ending == .otherwise ? try lastList() : []
+    let otherwise = ending == .otherwise ? try elseList() : []
     return .range(pipe, body: body, otherwise: otherwise)
   }
 
   /// Parses an `else` branch, which must finish with `end`.
-  mutating func lastList() throws(GoTemplateError) -> [GoTemplateNode] {
+  mutating func elseList() throws(GoTemplateError) -> [GoTemplateNode] {
     let token = peekNonSpace
     if token.kind == .keyword, token.text == "if" || token.text == "with" {
       throw unexpected(token, "else")
@@ -122,13 +122,13 @@ extension GoTemplateParser {
   }
 
   mutating func nestedList() throws(GoTemplateError) -> ([GoTemplateNode], Ending) {
-    try deeper()
+    try increaseDepth()
     let result = try list()
     depth -= 1
     return result
   }
 
-  mutating func deeper() throws(GoTemplateError) {
+  mutating func increaseDepth() throws(GoTemplateError) {
     depth += 1
     guard depth <= Self.maximumDepth else {
       throw error("exceeded maximum template depth", .tooDeep)
@@ -137,7 +137,7 @@ extension GoTemplateParser {
 
   mutating func invocation() throws(GoTemplateError) -> GoTemplateNode {
     let position = peekNonSpace.position
-    let title = try title("template clause")
+    let title = try templateName("template clause")
     guard peekNonSpace.kind != .rightDelimiter else {
       takeNonSpace()
       return .template(name: title, nil, position: position)
@@ -148,7 +148,7 @@ extension GoTemplateParser {
 
   mutating func block() throws(GoTemplateError) -> GoTemplateNode {
     let position = peekNonSpace.position
-    let title = try title("block clause")
+    let title = try templateName("block clause")
     let pipe = try pipeline("block clause", .rightDelimiter)
     let outer = variables
     variables = ["$"]
@@ -160,7 +160,7 @@ extension GoTemplateParser {
     return .template(name: title, pipe, position: position)
   }
 
-  mutating func title(_ context: String) throws(GoTemplateError) -> String {
+  mutating func templateName(_ context: String) throws(GoTemplateError) -> String {
     let token = takeNonSpace()
     guard token.kind == .string || token.kind == .rawString,
       let title = GoUnquoting.unquoted(token.text)

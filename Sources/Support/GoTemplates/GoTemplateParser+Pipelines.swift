@@ -129,7 +129,7 @@ extension GoTemplateParser {
     case .bool: return operand(.bool(token.text == "true"))
     case .character, .number: return try number(token)
     case .leftParenthesis:
-      try deeper()
+      try increaseDepth()
       let pipe = try pipeline("parenthesized pipeline", .rightParenthesis)
       depth -= 1
       return operand(.pipe(pipe))

@@ -2,12 +2,12 @@ import Tree
 
 /// Records reads, calls and failures in the engine's `TemplateTrace`.
 extension TemplateRun {
-  func place(_ position: Int) -> TemplateTrace.Location {
+  func traceLocation(_ position: Int) -> TemplateTrace.Location {
     TemplateTrace.Location(source: definition.file, position: position)
   }
 
   func code(_ text: String, _ position: Int) -> TemplateTrace.Code {
-    TemplateTrace.Code(text: text, location: place(position))
+    TemplateTrace.Code(text: text, location: traceLocation(position))
   }
 
   /// Evaluates a field chain as `fields` does, and records where each value comes from.
@@ -32,7 +32,7 @@ extension TemplateRun {
       }
       let path: [String]? =
         datum.value.map?.watchedPath ?? receiver.value.map?.watchedPath.map { $0 + [names[index]] }
-      if let path { trace.read(path, at: place(site.operand.position)) }
+      if let path { trace.read(path, at: traceLocation(site.operand.position)) }
       datum.inputs = path.map { [$0] } ?? receiver.inputs
     }
     return datum

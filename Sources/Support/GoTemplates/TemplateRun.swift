@@ -45,7 +45,8 @@ final class TemplateRun {
   private func write(_ text: String, at position: Int, of datum: Datum? = nil)
     throws(TemplateFailure)
   {
-    engine.trace?.write(.init(text: text, location: place(position), operand: datum?.operand))
+    engine.trace?.write(
+      .init(text: text, location: traceLocation(position), operand: datum?.operand))
     try engine.spend(text.utf8.count)
     output += text
     try engine.check(size: output)

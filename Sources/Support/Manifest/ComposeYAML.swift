@@ -16,7 +16,7 @@ package enum ComposeYAML {
   /// The line of a path in the first document, or of its nearest parent.
   package static func line(of path: String, in text: String) -> Int? {
     (try? YAMLComposer.composeStream(text.fileBytes))?.first.flatMap {
-      YAMLPlaces($0).place(of: path)?.line
+      YAMLPositions($0).position(of: path)?.line
     }
   }
 }

@@ -96,7 +96,7 @@ extension Value {
       guard let number = DecimalText(text.utf8) else {
         throw ManifestError(
           message: "json: cannot unmarshal number \(text) into Go value of type float64",
-          line: nil, isOfDecoding: true)
+          line: nil, isDecodingError: true)
       }
       return Value(yamlDecimal: YAMLResolver.float64(number.json))
     case .array(let items):
@@ -118,11 +118,11 @@ package struct ManifestError: Error, Hashable, Sendable, CustomStringConvertible
   /// The line in the file, counted from 1. Line numbers in `message` are relative to the document.
   package var line: Int?
   /// True if the JSON is valid, but a value does not fit its Go type.
-  package var isOfDecoding = false
+  package var isDecodingError = false
 
   /// The error as kubectl prints it for a file.
   package func report(of file: String) -> String {
-    isOfDecoding
+    isDecodingError
       ? "unable to decode \(goQuoted(file)): \(message)" : "error parsing \(file): \(message)"
   }
 
@@ -152,7 +152,7 @@ package struct ManifestDocument: Sendable {
   }
 
   /// The value as kustomize reads it (go-yaml v3): only `true` and `false` are booleans.
-  package var valueOfKustomize: Value {
+  package var kustomizeValue: Value {
     guard tree.root != nil else { return value }
     return (try? YAMLResolver.value(of: tree, keepsWords: true)) ?? value
   }
@@ -161,8 +161,8 @@ package struct ManifestDocument: Sendable {
   ///
   /// A path is written as in API errors: `spec.containers[0].image`. If it does not exist, the
   /// result is the position of its nearest existing ancestor.
-  package func place(of path: String) -> TextPosition? {
-    YAMLPlaces(tree).place(of: path).map {
+  package func position(of path: String) -> TextPosition? {
+    YAMLPositions(tree).position(of: path).map {
       TextPosition(line: $0.line + firstLine - 1, column: $0.column)
     }
   }

@@ -9,7 +9,7 @@ extension ManifestDocument {
         guard case .scalar(let name, _) = tree[tree.resolved(key)].content, name != "<<" else {
           continue
         }
-        let line: Int = tree[key].place.line + firstLine - 1
+        let line: Int = tree[key].position.line + firstLine - 1
         if let earlier = lines.updateValue(line, forKey: name) {
           found.append((name, earlier, line))
         }

@@ -94,7 +94,7 @@ extension ManifestDocument {
     guard !problems.isEmpty else { return [] }
     return tree.nodes.indices.compactMap { index in
       problems[index].map {
-        StrictYAMLError(line: tree[index].place.line + firstLine - 1, problem: $0)
+        StrictYAMLError(line: tree[index].position.line + firstLine - 1, problem: $0)
       }
     }
   }
@@ -115,7 +115,7 @@ extension ManifestDocument {
     if let first = seen[name] {
       return "duplicate key \(name), first defined on line \(first + firstLine - 1)"
     }
-    seen[name] = tree[key].place.line
+    seen[name] = tree[key].position.line
     return nil
   }
 }

@@ -168,7 +168,7 @@ struct YAMLComposer {
     _ content: YAMLTree.Content, tag: String?, anchor: String?
   ) -> YAMLTree.Index {
     let index = tree.nodes.count
-    tree.nodes.append(YAMLTree.Node(content: content, tag: tag, place: place))
+    tree.nodes.append(YAMLTree.Node(content: content, tag: tag, position: place))
     if let anchor { anchors[anchor] = index }
     return index
   }

@@ -100,7 +100,7 @@ struct YAMLResolver {
     var lines: [String: Int] = [:]
     for (key, member) in pairs {
       let name = try value(key)
-      let line = tree[key].place.line
+      let line = tree[key].position.line
       guard let text = name.string else {
         let place = path.isEmpty ? "at top level" : "in " + path.joined(separator: ".")
         throw YAMLError(plain: "non-string key \(place): \(name.goPrinted)")

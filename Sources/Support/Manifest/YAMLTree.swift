@@ -26,7 +26,7 @@ struct YAMLTree: Sendable {
   struct Node: Sendable {
     var content: Content
     var tag: String?
-    var place: TextPosition
+    var position: TextPosition
   }
 
   var nodes: [Node] = []

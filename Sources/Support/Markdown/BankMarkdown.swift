@@ -70,7 +70,7 @@ package enum BankMarkdown {
     func restored(_ text: String) -> String {
       Masking.restored(text.replacing(plainLine, with: ""))
     }
-    guard depth <= BlockBuilder.deepest else { return restored(node.plainText) }
+    guard depth <= BlockBuilder.maximumDepth else { return restored(node.plainText) }
     let text: String =
       restored(node.literal) + node.children.map { rendered($0, depth: depth + 1) }.joined()
     var escaped: String { text.replacing("&", with: "&amp;").replacing("<", with: "&lt;") }

@@ -3,7 +3,7 @@ import Tree
 /// Flattens cmark-gfm's tree into blocks.
 struct BlockBuilder {
   /// Markup that is nested more deeply is shown as plain text.
-  static let deepest: Int = 12
+  static let maximumDepth: Int = 12
 
   private struct Nesting {
     var lists: Int = 0
@@ -51,7 +51,7 @@ struct BlockBuilder {
   }
 
   private mutating func add(_ node: MarkdownNode, _ nesting: Nesting) {
-    guard nesting.lists + nesting.quotes <= Self.deepest else {
+    guard nesting.lists + nesting.quotes <= Self.maximumDepth else {
       return append(.paragraph([.text(Masking.restored(node.plainText).trimmed)]), node, nesting)
     }
     switch node.kind {

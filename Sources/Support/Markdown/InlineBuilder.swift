@@ -34,7 +34,7 @@ struct InlineBuilder {
     -> [Inline]
   {
     let styled: (String) -> Inline = { isEmphasized ? .emphasis($0) : .text($0) }
-    guard depth <= BlockBuilder.deepest else { return [styled(parent.plainText)] }
+    guard depth <= BlockBuilder.maximumDepth else { return [styled(parent.plainText)] }
     return parent.children.flatMap { node -> [Inline] in
       switch node.kind {
       case .code? where dialect == .scenario:

@@ -35,5 +35,5 @@ package struct Effort: Hashable, Sendable {
   }
 
   /// Charges for a system call.
-  package mutating func ask() { spend(Self.costOfCommand) }
+  package mutating func spendOnCall() { spend(Self.costOfCommand) }
 }

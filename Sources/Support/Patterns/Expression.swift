@@ -5,12 +5,12 @@ package indirect enum Expression: Sendable {
   case start, end
   case edge(WordEdge)
   case sequence([Expression])
-  case either([Expression])
+  case alternation([Expression])
   case group(Int, Expression)
   /// A repetition. A nil `max` is unbounded, and a lazy repetition matches as little as possible.
   case repeated(Expression, min: Int, max: Int?, isLazy: Bool = false)
   /// A lookahead: an expression that must follow, or must not, and is not consumed.
-  case ahead(Expression, isNegated: Bool)
+  case lookahead(Expression, isNegated: Bool)
 
   /// A word boundary assertion: `\b`, `\B`, `\<` or `\>`.
   package enum WordEdge: Hashable, Sendable { case any, none, start, end }
@@ -68,7 +68,7 @@ struct ExpressionReader {
     return index + 1 < text.count && text[index] == "\\" && text[index + 1] == sign
   }
 
-  mutating func takes(_ sign: Unicode.Scalar) -> Bool {
+  mutating func consume(_ sign: Unicode.Scalar) -> Bool {
     guard isAt(sign) else { return false }
     position += isExtended ? 1 : 2
     return true
@@ -79,8 +79,8 @@ struct ExpressionReader {
     defer { depth -= 1 }
     guard depth < 100 else { throw Expression.Failure(message: "Regular expression too big") }
     var branches = [try branch()]
-    while takes("|") { branches.append(try branch()) }
-    return branches.count == 1 ? branches[0] : .either(branches)
+    while consume("|") { branches.append(try branch()) }
+    return branches.count == 1 ? branches[0] : .alternation(branches)
   }
 
   private mutating func branch() throws(Expression.Failure) -> Expression {
@@ -93,9 +93,9 @@ struct ExpressionReader {
         continue
       }
       while let (low, high) = try quantifier() {
-        let isLazy = syntax == .perl && takes("?")
+        let isLazy = syntax == .perl && consume("?")
         // A possessive quantifier is treated as greedy.
-        if syntax == .perl, !isLazy { _ = takes("+") }
+        if syntax == .perl, !isLazy { _ = consume("+") }
         item = .repeated(item, min: low, max: high, isLazy: isLazy)
       }
       items.append(item)
@@ -111,8 +111,8 @@ struct ExpressionReader {
       position += 1
       return (0, nil)
     }
-    if takes("+") { return (1, nil) }
-    if takes("?") { return (0, 1) }
+    if consume("+") { return (1, nil) }
+    if consume("?") { return (0, 1) }
     guard isAt("{") else { return nil }
     let start = position
     position += isExtended ? 1 : 2
@@ -124,7 +124,7 @@ struct ExpressionReader {
     } else if low == nil {
       return try rejectQuantifier(start)
     }
-    guard takes("}") else { return try rejectQuantifier(start) }
+    guard consume("}") else { return try rejectQuantifier(start) }
     if (low ?? 0) > 255 || (high ?? 0) > 255 {
       throw Expression.Failure(message: "Regular expression too big")
     }
@@ -152,9 +152,9 @@ struct ExpressionReader {
 
   private mutating func atom(isFirst: Bool) throws(Expression.Failure) -> Expression? {
     let scalar = text[position]
-    if takes("(") {
+    if consume("(") {
       var name: String?
-      if syntax == .perl, takes("?") {
+      if syntax == .perl, consume("?") {
         switch try extensionOfGroup() {
         case .name(let groupName): name = groupName
         case .whole(let expression): return expression
@@ -164,7 +164,7 @@ struct ExpressionReader {
       if let name { names.append((name, groups)) }
       let number = groups
       let inner = try alternatives()
-      guard takes(")") else { throw unmatched("(") }
+      guard consume(")") else { throw unmatched("(") }
       return .group(number, inner)
     }
     if isAt(")"), !isExtended { throw unmatched(")") }

@@ -23,7 +23,7 @@ extension ExpressionReader {
       return .name(name)
     case "=", "!":
       let inner = try group()
-      return .whole(.ahead(inner, isNegated: sign == "!"))
+      return .whole(.lookahead(inner, isNegated: sign == "!"))
     case ":": return .whole(try group())
     default:
       // Inline options. Only `i` has an effect.
@@ -43,7 +43,7 @@ extension ExpressionReader {
   /// Parses the rest of a non-capturing group.
   private mutating func group() throws(Expression.Failure) -> Expression {
     let inner = try alternatives()
-    guard takes(")") else { throw unmatched("(") }
+    guard consume(")") else { throw unmatched("(") }
     return inner
   }
 

@@ -76,7 +76,7 @@ package struct Regex: Sendable {
       code.append(.save(2 * number))
       try emit(inner)
       code.append(.save(2 * number + 1))
-    case .either(let branches):
+    case .alternation(let branches):
       var ends: [Int] = []
       for (index, branch) in branches.enumerated() {
         guard index < branches.count - 1 else {
@@ -92,7 +92,7 @@ package struct Regex: Sendable {
       }
       for end in ends { code[end] = .jump(code.count) }
     case .repeated(let inner, let low, let high, let isLazy): try emit(inner, low, high, isLazy)
-    case .ahead(let expression, let isNegated):
+    case .lookahead(let expression, let isNegated):
       code.append(.ahead(inner.count, isNegated: isNegated))
       inner.append(try Regex(expression, groups: groups, [], takesFirst: true))
     }

@@ -98,7 +98,7 @@ public struct Agenda: Sendable {
   }
 
   /// Schedules an event and allocates its slot. An instant in the past is treated as now.
-  public mutating func enter(at instant: Instant, background isBackground: Bool) -> Entry {
+  public mutating func insert(at instant: Instant, background isBackground: Bool) -> Entry {
     issued += 1
     let slot: Int32
     if let free = freeSlots.last {
@@ -118,7 +118,7 @@ public struct Agenda: Sendable {
   }
 
   /// Removes the earliest entry and advances the clock to it.
-  public mutating func take() -> Entry? {
+  public mutating func popFirst() -> Entry? {
     guard let entry = takeFirst() else { return nil }
     freeSlots.append(entry.slot)
     now = entry.at

@@ -29,7 +29,7 @@ public struct EventQueue<Signal: Sendable>: Sendable {
   public mutating func schedule(
     _ signal: Signal, at instant: Instant, cause: EventID?, background isBackground: Bool = false
   ) -> EventID {
-    let entry = agenda.enter(at: instant, background: isBackground)
+    let entry = agenda.insert(at: instant, background: isBackground)
     let event = Event(id: entry.id, at: entry.at, cause: cause, signal: signal)
     let slot = Int(entry.slot)
     if slot == slots.count { slots.append(event) } else { slots[slot] = event }
@@ -45,7 +45,7 @@ public struct EventQueue<Signal: Sendable>: Sendable {
 
   /// Removes the earliest event and advances the clock to it.
   @inlinable public mutating func next() -> Event<Signal>? {
-    guard let entry = agenda.take() else { return nil }
+    guard let entry = agenda.popFirst() else { return nil }
     let event = slots[Int(entry.slot)]
     slots[Int(entry.slot)] = nil
     return event

@@ -19,7 +19,7 @@ public struct PagedArray<Element: Sendable>: Sendable {
   /// Fills whole pages at once, which is much faster than appending each element.
   @inlinable public init(repeating element: Element, count: Int) {
     let page = Page(repeating: element, count: Swift.min(count, Self.pageSize))
-    while count - tailStart > Self.pageSize { shelve(page) }
+    while count - tailStart > Self.pageSize { appendFullPage(page) }
     tail = page
     tail.removeLast(tailStart + page.count - count)
   }
@@ -55,14 +55,14 @@ public struct PagedArray<Element: Sendable>: Sendable {
 
   @inlinable public mutating func append(_ element: consuming Element) {
     if tail.count == Self.pageSize {
-      shelve(tail)
+      appendFullPage(tail)
       tail = []
       tail.reserveCapacity(Self.pageSize)
     }
     tail.append(consume element)
   }
 
-  @inlinable @inline(never) mutating func shelve(_ page: Page) {
+  @inlinable @inline(never) mutating func appendFullPage(_ page: Page) {
     if tailStart & 0x3FFF == 0 { sheaves.append([]) }
     sheaves[tailStart >> 14].append(page)
     tailStart += Self.pageSize

@@ -7,7 +7,7 @@ public struct SlotIndex: Sendable {
 
   @inlinable static var free: UInt64 { 0 }
   /// The tombstone of a removed entry; searches continue past it.
-  @inlinable static var left: UInt64 { 1 }
+  @inlinable static var tombstone: UInt64 { 1 }
   /// The offset added to a stored slot, which distinguishes it from a free cell or a tombstone.
   @inlinable static var firstSlot: UInt64 { 2 }
 
@@ -49,7 +49,7 @@ public struct SlotIndex: Sendable {
       guard found == slot else { continue }
       // A tombstone is unnecessary if the next cell is free.
       let isLast = cells[cursor] == Self.free
-      cells[(cursor - 1) & (cells.count - 1)] = isLast ? Self.free : Self.left
+      cells[(cursor - 1) & (cells.count - 1)] = isLast ? Self.free : Self.tombstone
       if isLast { used -= 1 }
       count -= 1
       return

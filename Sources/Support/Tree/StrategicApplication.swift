@@ -196,7 +196,7 @@ struct StrategicApplication {
       merged = try mergeByKey(original, patch, key, field.shape ?? MapShape())
     } else {
       if mergesParallelLists, isDeletionList { return original.filter { !patch.contains($0) } }
-      merged = StrategicLists.withoutDoubles(original + patch)
+      merged = StrategicLists.withoutDuplicates(original + patch)
       mergeKey = field.mergeKey
     }
     let parts = try StrategicLists.partitioned(merged, by: patch, mergeKey)

@@ -179,7 +179,7 @@ struct StrategicDifference {
         oldIndex += 1
       }
     }
-    deletions = StrategicLists.withoutDoubles(deletions)
+    deletions = StrategicLists.withoutDuplicates(deletions)
     let list = try StrategicLists.ordered(additions, by: new, nil)
     if !list.isEmpty { patch[name] = .array(list) }
     if !deletions.isEmpty {

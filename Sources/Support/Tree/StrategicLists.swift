@@ -64,7 +64,7 @@ enum StrategicLists {
   }
 
   /// Removes duplicates. As upstream, the last element is moved into a removed element's position.
-  static func withoutDoubles(_ items: [Value]) -> [Value] {
+  static func withoutDuplicates(_ items: [Value]) -> [Value] {
     var items = items
     var first = 0
     while first < items.count - 1 {

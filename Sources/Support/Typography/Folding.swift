@@ -82,6 +82,6 @@ extension Wrapping {
   /// True when a line may break between the two characters.
   static func canBreak(_ left: Character, _ right: Character) -> Bool {
     if left == " " || right == " " { return right != " " }
-    return !holds(left, right)
+    return !forbidsBreak(left, right)
   }
 }

@@ -94,7 +94,7 @@ struct Wrapping {
         previous = nil
         continue
       }
-      if let last = previous, let index = pieces.indices.last, holds(last, character) {
+      if let last = previous, let index = pieces.indices.last, forbidsBreak(last, character) {
         pieces[index].text.append(character)
         pieces[index].width += DisplayWidth.of(character)
       } else {
@@ -108,7 +108,7 @@ struct Wrapping {
   }
 
   /// True when a line may not break between the two characters.
-  static func holds(_ left: Character, _ right: Character) -> Bool {
+  static func forbidsBreak(_ left: Character, _ right: Character) -> Bool {
     if closing.contains(right) || opening.contains(left) { return true }
     if opening.contains(right) && !right.isASCII { return false }
     if closing.contains(left) && !left.isASCII && left != "’" && left != "·" { return false }

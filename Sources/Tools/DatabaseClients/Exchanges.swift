@@ -4,7 +4,7 @@ import Machines
 /// A single round trip to a server: connect, send all the request bytes, and read the whole
 /// response.
 enum Exchanges {
-  enum Answer {
+  enum Outcome {
     case bytes([UInt8])
     case failure(Failure)
   }
@@ -19,16 +19,18 @@ enum Exchanges {
 
   /// Fails with "not found" in a container whose image lacks the server, because a client ships
   /// with its server. Machines have every client.
-  static func require(_ server: String, for name: String, _ system: inout System) throws(Halt) {
+  static func requireInstalled(_ server: String, for name: String, _ system: inout System)
+    throws(Halt)
+  {
     guard case .container = system.context.place, !system.hasServer(server) else { return }
     throw .exit(127, "sh: \(name): not found")
   }
 
   /// Sends bytes through the simulated network, with the internal `exchange` tool.
-  static func ask(
+  static func send(
     _ host: String, _ port: String, _ bytes: [UInt8], _ system: inout System,
     isReadinessCheck: Bool = false, isUnixSocket: Bool = false
-  ) throws(Halt) -> Answer {
+  ) throws(Halt) -> Outcome {
     system.beginCapture()
     let status = try system.runTool(
       ["exchange", host, port] + (isUnixSocket ? [Exchange.unixSocket] : [])

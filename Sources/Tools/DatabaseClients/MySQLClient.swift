@@ -27,7 +27,9 @@ struct MySQLClient: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    if !system.hasServer("mariadbd") { try Exchanges.require("mysqld", for: name, &system) }
+    if !system.hasServer("mariadbd") {
+      try Exchanges.requireInstalled("mysqld", for: name, &system)
+    }
     // `-p` takes a password only if it is attached, as in `-pSECRET`. On its own, it prompts.
     let promptsForPassword = arguments.contains { $0 == "-p" || $0 == "--password" }
     let parsed = Arguments(
@@ -134,11 +136,11 @@ struct MySQLClient: Command {
   /// connect.
   private func ask(
     _ text: String, _ options: Options, _ system: inout System
-  ) throws(Halt) -> [MySQLMessage.Answer]? {
+  ) throws(Halt) -> [MySQLMessage.Response]? {
     let host = options.host.isEmpty || options.host == "localhost" ? "127.0.0.1" : options.host
-    let question = MySQLMessage.Question(
+    let question = MySQLMessage.Query(
       user: options.user, password: options.password, database: options.database, text: text)
-    switch try Exchanges.ask(
+    switch try Exchanges.send(
       host, options.port, question.bytes, &system, isReadinessCheck: name.hasSuffix("admin"),
       isUnixSocket: options.host.isEmpty)
     {

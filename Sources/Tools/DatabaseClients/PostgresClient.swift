@@ -44,7 +44,7 @@ struct PostgresClient: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    try Exchanges.require("postgres", for: name, &system)
+    try Exchanges.requireInstalled("postgres", for: name, &system)
     let parsed = Arguments(
       arguments, flags: "tAqwWXlV", values: "hpUdcfvFoP",
       long: [
@@ -108,7 +108,7 @@ struct PostgresClient: Command {
       var request = PostgresMessages()
       request.begin(user: options.user, database: options.database)
       request.add("X", [])
-      if case .bytes(let bytes) = try Exchanges.ask(
+      if case .bytes(let bytes) = try Exchanges.send(
         options.host, options.port, request.bytes, &system)
       {
         // An authentication request with code 3 asks for a cleartext password.
@@ -176,7 +176,7 @@ struct PostgresClient: Command {
     request.add("p", Array(options.password.utf8) + [0])
     request.add("Q", Array(text.utf8) + [0])
     request.add("X", [])
-    switch try Exchanges.ask(
+    switch try Exchanges.send(
       host, options.port, request.bytes, &system, isUnixSocket: options.host.isEmpty)
     {
     case .failure(let reason):

@@ -10,7 +10,7 @@ struct PostgresReadiness: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    try Exchanges.require("postgres", for: name, &system)
+    try Exchanges.requireInstalled("postgres", for: name, &system)
     let parsed = Arguments(
       arguments, flags: "qV", values: "hpUdt",
       long: [
@@ -31,7 +31,7 @@ struct PostgresReadiness: Command {
       user: user, database: parsed["d"] ?? system.session.variables["PGDATABASE"] ?? user)
     request.add("X", [])
     var isReady = false
-    if case .bytes(let bytes) = try Exchanges.ask(
+    if case .bytes(let bytes) = try Exchanges.send(
       host ?? "127.0.0.1", port, request.bytes, &system, isReadinessCheck: true,
       isUnixSocket: host == nil)
     {

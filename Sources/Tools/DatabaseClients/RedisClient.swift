@@ -21,7 +21,7 @@ struct RedisClient: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    try Exchanges.require("redis-server", for: name, &system)
+    try Exchanges.requireInstalled("redis-server", for: name, &system)
     var options = Options()
     options.password = system.session.variables["REDISCLI_AUTH"] ?? ""
     var words = arguments[...]
@@ -96,7 +96,7 @@ struct RedisClient: Command {
     var requests = options.password.isEmpty ? [] : [["AUTH", options.password]]
     requests += [options.command, ["QUIT"]]
     let bytes = requests.flatMap { Array(RedisReply.request($0).utf8) }
-    switch try Exchanges.ask(options.host, options.port, bytes, &system) {
+    switch try Exchanges.send(options.host, options.port, bytes, &system) {
     case .failure(let reason):
       system.printError(
         "Could not connect to Redis at \(options.host):\(options.port): \(reason.rawValue)")

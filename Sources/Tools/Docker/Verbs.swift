@@ -7,7 +7,7 @@ extension Docker {
       DockerStatsVerb(), DockerUpdateVerb(), CommitVerb(), DockerCopyVerb(), DiffVerb(),
       ExportVerb(), PruneVerb(kind: .container),
       DockerInspectVerb(kind: nil), DockerInspectVerb(kind: "container"),
-    ] + LifeVerb.all
+    ] + LifecycleVerb.all
 
   static let imageVerbs: [any DockerVerb] = [
     ImagesVerb(), PullVerb(), PushVerb(), BuildVerb(), HistoryVerb(), TagVerb(), RemoveImageVerb(),
@@ -29,7 +29,7 @@ extension Docker {
     TaskListVerb(ofNodes: false),
     ServiceScaleVerb(), ServiceUpdateVerb(), ServiceRollbackVerb(), ServiceRemoveVerb(),
     ServiceInspectVerb(), ServiceLogsVerb(), StackDeployVerb(), StackListVerb(),
-    StackLookVerb(showsTasks: true), StackLookVerb(showsTasks: false), StackRemoveVerb(),
+    StackContentsVerb(showsTasks: true), StackContentsVerb(showsTasks: false), StackRemoveVerb(),
   ]
 
   static let otherVerbs: [any DockerVerb] = [

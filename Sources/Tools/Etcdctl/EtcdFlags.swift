@@ -21,7 +21,7 @@ struct EtcdFlags: Sendable {
   let arguments: [String]
 
   /// The error with which etcdctl exits when a request times out.
-  static let silence = Halt.exit(1, "Error: context deadline exceeded")
+  static let timeoutError = Halt.exit(1, "Error: context deadline exceeded")
 
   init(_ line: [String], for command: any EtcdCommand) throws(Halt) {
     do throws(FlagError) {

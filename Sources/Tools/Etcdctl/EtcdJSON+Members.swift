@@ -8,7 +8,7 @@ extension EtcdJSON {
     let new = etcd.listing.first { $0.id == added }.map { #""member":\#(text($0)),"# } ?? ""
     let list = etcd.listing.map(text).joined(separator: ",")
     return
-      #"{"header":{"cluster_id":\#(cluster),"raft_term":\#(etcd.term)},\#(new)"members":[\#(list)]}"#
+      #"{"header":{"cluster_id":\#(clusterID),"raft_term":\#(etcd.term)},\#(new)"members":[\#(list)]}"#
   }
 
   static func status(
@@ -16,7 +16,7 @@ extension EtcdJSON {
   ) -> String {
     let member = etcd.members[index]
     var fields = [
-      #""header":{"cluster_id":\#(cluster),"member_id":\#(member.id),"revision":\#(revision),"raft_term":\#(etcd.term)}"#,
+      #""header":{"cluster_id":\#(clusterID),"member_id":\#(member.id),"revision":\#(revision),"raft_term":\#(etcd.term)}"#,
       #""version":"\#(version)","dbSize":\#(size),"dbSizeInUse":\#(size)"#,
       etcd.leader.map { #""leader":\#(etcd.members[$0].id)"# }
         ?? #""errors":["etcdserver: no leader"]"#,

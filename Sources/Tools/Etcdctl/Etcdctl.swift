@@ -102,7 +102,7 @@ package struct Etcdctl: Command, DocumentedClient {
     let reply = try system.store(.members)
     if flags.endpoints(reply, system).contains(where: { $0.member != nil }) { return }
     if case .members = reply { try system.sleep(.seconds(5)) }
-    throw EtcdFlags.silence
+    throw EtcdFlags.timeoutError
   }
 
   /// Checks the TLS files if etcd requires a client certificate. Like the real client, the command
@@ -146,7 +146,7 @@ package struct Etcdctl: Command, DocumentedClient {
         fix: Text(
           "Pass ca.crt, server.crt and server.key from /etc/kubernetes/pki/etcd",
           "使用 /etc/kubernetes/pki/etcd 中的 ca.crt、server.crt 和 server.key")))
-    throw EtcdFlags.silence
+    throw EtcdFlags.timeoutError
   }
 }
 

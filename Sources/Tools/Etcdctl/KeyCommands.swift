@@ -18,7 +18,7 @@ extension KeyCommand {
     switch reply {
     case .keys(_, let revision), .done(_, let revision):
       let (lines, fields) = output(reply, flags)
-      for line in flags.format == "simple" ? lines : [EtcdJSON.answer(revision, fields)] {
+      for line in flags.format == "simple" ? lines : [EtcdJSON.response(revision, fields)] {
         system.print(line)
       }
       if system.context.switches.notesDifferences, case .keys(let keys, _) = reply,
@@ -28,7 +28,7 @@ extension KeyCommand {
         system.report(EtcdLimitations.values["protobuf values in etcd"])
       }
       return 0
-    default: throw EtcdFlags.silence
+    default: throw EtcdFlags.timeoutError
     }
   }
 }
@@ -168,7 +168,7 @@ struct WatchCommand: EtcdCommand {
       guard
         case .keys(_, let revision) = try system.store(
           .range(KeyRange("\u{1}"), isSerializable: false))
-      else { throw EtcdFlags.silence }
+      else { throw EtcdFlags.timeoutError }
       lastRevision = revision
     }
     while case .changes(let changes, let revision) = try system.store(
@@ -188,7 +188,7 @@ struct WatchCommand: EtcdCommand {
 /// Formats responses for `--write-out=json`, in which keys and values are Base64-encoded.
 enum EtcdJSON {
   /// The cluster ID, as `etcdctl` reports it for the default cluster token.
-  static let cluster: Int64 = 1_478_371_120_148_498_443
+  static let clusterID: Int64 = 1_478_371_120_148_498_443
 
   static func tree(_ key: StoredKey, omitsValue: Bool) -> Value {
     var tree: Value = [
@@ -201,10 +201,10 @@ enum EtcdJSON {
   }
 
   static func header(_ revision: Int64) -> Value {
-    ["cluster_id": .int(cluster), "revision": .int(revision), "raft_term": 2]
+    ["cluster_id": .int(clusterID), "revision": .int(revision), "raft_term": 2]
   }
 
-  static func answer(_ revision: Int64, _ fields: [(String, Value)]) -> String {
+  static func response(_ revision: Int64, _ fields: [(String, Value)]) -> String {
     var tree: Value = ["header": header(revision)]
     for (name, field) in fields { tree[name] = field }
     return tree.json()

@@ -51,7 +51,7 @@ struct LeaseRevokeCommand: EtcdCommand {
     }
     system.print(
       flags.format == "json"
-        ? EtcdJSON.answer(reply.revision, []) : "lease \(leaseName(id)) revoked")
+        ? EtcdJSON.response(reply.revision, []) : "lease \(leaseName(id)) revoked")
     return 0
   }
 }

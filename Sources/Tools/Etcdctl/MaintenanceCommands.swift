@@ -13,7 +13,7 @@ struct CompactionCommand: EtcdCommand {
     guard let revision = Int64(flags.arguments[0]) else {
       throw .exit(1, "Error: strconv.ParseInt: parsing \"\(flags.arguments[0])\": invalid syntax")
     }
-    guard case .done = try system.store(.compact(revision)) else { throw EtcdFlags.silence }
+    guard case .done = try system.store(.compact(revision)) else { throw EtcdFlags.timeoutError }
     system.print("compacted revision \(revision)")
     return 0
   }
@@ -42,7 +42,7 @@ struct AlarmListCommand: EtcdCommand {
   let path = ["alarm", "list"]
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
-    guard case .healthy = try system.store(.health) else { throw EtcdFlags.silence }
+    guard case .healthy = try system.store(.health) else { throw EtcdFlags.timeoutError }
     return 0
   }
 }

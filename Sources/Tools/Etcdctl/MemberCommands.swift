@@ -8,7 +8,7 @@ struct MemberListCommand: EtcdCommand {
 
   func run(_ flags: EtcdFlags, input: String, _ system: inout System) throws(Halt) -> Int32 {
     guard case .members(let etcd, _, _) = try system.store(.members) else {
-      throw EtcdFlags.silence
+      throw EtcdFlags.timeoutError
     }
     if flags.format == "json" {
       system.print(EtcdJSON.members(etcd))

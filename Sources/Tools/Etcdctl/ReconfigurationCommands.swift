@@ -25,7 +25,7 @@ struct MemberAddCommand: EtcdCommand {
     for url in urls { try Self.validate(url) }
     let etcd = try reconfigure(
       .reconfigure(.add(peerURLs: urls, isLearner: flags.has("learner"))), &system)
-    guard let id = etcd.unstarted.last?.id else { throw EtcdFlags.silence }
+    guard let id = etcd.unstarted.last?.id else { throw EtcdFlags.timeoutError }
     if flags.format == "json" {
       system.print(EtcdJSON.members(etcd, added: id))
       return 0
@@ -94,7 +94,7 @@ struct MoveLeaderCommand: EtcdCommand {
       throw .exit(128, "Error: " + EtcdFlags.parseError("ParseUint", flags.arguments[0], radix: 16))
     }
     let reply = try system.store(.members)
-    guard case .members(let etcd, _, _) = reply else { throw EtcdFlags.silence }
+    guard case .members(let etcd, _, _) = reply else { throw EtcdFlags.timeoutError }
     let endpoints = flags.endpoints(reply, system)
     guard let leader = etcd.leader, endpoints.contains(where: { $0.member == leader }) else {
       let names = endpoints.map(\.name).joined(separator: " ")
@@ -108,7 +108,9 @@ struct MoveLeaderCommand: EtcdCommand {
 
 extension EtcdCommand {
   fileprivate func reconfigure(_ query: StoreQuery, _ system: inout System) throws(Halt) -> Etcd {
-    guard case .reconfigured(let etcd) = try system.store(query) else { throw EtcdFlags.silence }
+    guard case .reconfigured(let etcd) = try system.store(query) else {
+      throw EtcdFlags.timeoutError
+    }
     return etcd
   }
 
@@ -123,6 +125,6 @@ extension EtcdCommand {
 
   fileprivate func outcome(_ id: UInt64, _ verb: String) -> String {
     let padding = String(repeating: " ", count: 16 - hex(id).count)
-    return "Member \(padding)\(hex(id)) \(verb) cluster \(hex(UInt64(EtcdJSON.cluster)))"
+    return "Member \(padding)\(hex(id)) \(verb) cluster \(hex(UInt64(EtcdJSON.clusterID)))"
   }
 }

@@ -14,7 +14,9 @@ struct SnapshotSaveCommand: EtcdCommand {
     }
     let file = flags.arguments[0]
     let log = SnapshotLog(system.now())
-    guard case .snapshot(let snapshot?) = try system.store(.save) else { throw EtcdFlags.silence }
+    guard case .snapshot(let snapshot?) = try system.store(.save) else {
+      throw EtcdFlags.timeoutError
+    }
     log.note("snapshot/v3_snapshot.go:65", "created temporary db file", file + ".part", &system)
     log.note("snapshot/v3_snapshot.go:97", "saved", file, &system)
     system.writeFile(file, SnapshotFile.text(snapshot.hash))

@@ -47,7 +47,7 @@ struct TxnCommand: EtcdCommand {
     guard
       case .transaction(let succeeded, let replies, let revision) = try system.store(
         .transaction(comparisons, success: success.map(\.query), failure: failure.map(\.query)))
-    else { throw EtcdFlags.silence }
+    else { throw EtcdFlags.timeoutError }
     var text = [succeeded ? "SUCCESS" : "FAILURE"]
     var responses: [Value] = []
     for (request, reply) in zip(succeeded ? success : failure, replies) {
@@ -62,7 +62,7 @@ struct TxnCommand: EtcdCommand {
     let outcome: [(String, Value)] = succeeded ? [("succeeded", .bool(true))] : []
     system.print(
       flags.format == "json"
-        ? EtcdJSON.answer(revision, outcome + [("responses", .array(responses))])
+        ? EtcdJSON.response(revision, outcome + [("responses", .array(responses))])
         : text.joined(separator: "\n"))
     return 0
   }

@@ -28,7 +28,7 @@ package struct FlagParser {
   private mutating func parse() throws(FlagError) {
     while let word = words.popFirst() {
       if word == "--" {
-        parsed.dash = parsed.positional.count
+        parsed.dashIndex = parsed.positional.count
         parsed.positional += words
         return
       }

@@ -6,7 +6,7 @@ package struct ParsedFlags: Sendable {
   /// The positional arguments, including those after `--`.
   package internal(set) var positional: [String] = []
   /// The number of positional arguments before `--`; nil if there is no `--`.
-  package internal(set) var dash: Int?
+  package internal(set) var dashIndex: Int?
   package let specs: [FlagSpec]
   /// The values of each flag that is set, in command-line order, by the flag's name.
   package var given: [String: [String]] = [:]
@@ -16,9 +16,9 @@ package struct ParsedFlags: Sendable {
   package init(_ specs: [FlagSpec]) { self.specs = specs }
 
   /// The words after `--`.
-  package var afterDash: [String]? { dash.map { Array(positional.dropFirst($0)) } }
+  package var afterDash: [String]? { dashIndex.map { Array(positional.dropFirst($0)) } }
   /// The words before `--`.
-  package var beforeDash: [String] { dash.map { Array(positional.prefix($0)) } ?? positional }
+  package var beforeDash: [String] { dashIndex.map { Array(positional.prefix($0)) } ?? positional }
 
   private func spec(_ name: String) -> FlagSpec? { specs.first { $0.name == name } }
 

@@ -120,7 +120,7 @@ package struct Kubeadm: Command, DocumentedClient {
   }
 
   /// The "Reading configuration" lines that most kubeadm commands print first.
-  static func reads(_ phase: String) -> String {
+  static func readingConfigMessage(_ phase: String) -> String {
     """
     [\(phase)] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
     [\(phase)] Use 'kubeadm init phase upload-config --config your-config.yaml' to re-upload it.

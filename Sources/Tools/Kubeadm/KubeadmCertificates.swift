@@ -47,7 +47,7 @@ struct KubeadmCertificates {
   private func renew(_ name: String, _ system: inout System) throws(Halt) -> Int32 {
     let chosen = Self.purposes.filter { name == "all" || $0.key == name }
     if chosen.isEmpty { throw Kubeadm.unknown(["certs", "renew", name]) }
-    system.print(Kubeadm.reads("renew") + "\n")
+    system.print(Kubeadm.readingConfigMessage("renew") + "\n")
     for (label, purpose) in chosen {
       guard
         let item = ClusterCertificates.items.first(where: {
@@ -63,7 +63,7 @@ struct KubeadmCertificates {
           "error: \(path) is not there: a control plane's certificates are renewed on its own machine"
         )
       }
-      guard system.known(path)?.isFile == true else {
+      guard system.simulatedFile(path)?.isFile == true else {
         system.print("MISSING! " + purpose)
         continue
       }
@@ -83,7 +83,7 @@ struct KubeadmCertificates {
   }
 
   private func check(_ system: inout System) throws(Halt) -> Int32 {
-    system.print(Kubeadm.reads("check-expiration") + "\n")
+    system.print(Kubeadm.readingConfigMessage("check-expiration") + "\n")
     let now = system.now().unixSeconds
     var leafCertificates: [[String]] = []
     var authorities: [[String]] = []

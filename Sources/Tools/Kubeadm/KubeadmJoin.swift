@@ -29,7 +29,7 @@ struct KubeadmJoin {
     if !isControlPlane { preflight.requireAbsent([Self.caPath], &system) }
     try preflight.finish(&system)
     try discover(&system)
-    system.print(Kubeadm.reads("preflight"))
+    system.print(Kubeadm.readingConfigMessage("preflight"))
     let files: ControlPlaneFiles? =
       isControlPlane
       ? try ControlPlaneJoin.prepare(key: certificateKey, ignoring: ignoredChecks, &system) : nil

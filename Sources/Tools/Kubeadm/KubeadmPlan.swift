@@ -6,25 +6,25 @@ import Tree
 /// `kubeadm upgrade plan`: lists the releases that the cluster can be upgraded to.
 struct KubeadmPlan {
   /// The release of the installed kubeadm.
-  let own: Release
+  let kubeadmRelease: Release
 
   func run(_ system: inout System) throws(Halt) -> Int32 {
     system.print("[preflight] Running pre-flight checks.")
-    system.print(Kubeadm.reads("upgrade/config"))
+    system.print(Kubeadm.readingConfigMessage("upgrade/config"))
     system.print("[upgrade] Running cluster health checks")
     let nodes = try system.nodes()
     let current = try system.clusterRelease()
     system.print("[upgrade] Fetching available versions to upgrade to")
     system.print("[upgrade/versions] Cluster version: \(current.text.dropFirst())")
-    system.print("[upgrade/versions] kubeadm version: \(own.text)")
+    system.print("[upgrade/versions] kubeadm version: \(kubeadmRelease.text)")
     let newest: Release = system.worldRelease.stable
-    if newest.minor > own.minor {
+    if newest.minor > kubeadmRelease.minor {
       let time = Timestamp(microseconds: system.now().microseconds).klogText
       system.printError(
-        "I\(time)   30391 version.go:261] remote version is much newer: \(newest.text); falling back to: stable-1.\(own.minor)"
+        "I\(time)   30391 version.go:261] remote version is much newer: \(newest.text); falling back to: stable-1.\(kubeadmRelease.minor)"
       )
     }
-    system.print("[upgrade/versions] Target version: \(own.lastOfSeries.text)")
+    system.print("[upgrade/versions] Target version: \(kubeadmRelease.lastOfSeries.text)")
     system.print(
       "[upgrade/versions] Latest version in the \(current.series) series: \(current.lastOfSeries.text)"
     )
@@ -32,7 +32,9 @@ struct KubeadmPlan {
     if current < current.lastOfSeries {
       offers.append((current.lastOfSeries, "version in the \(current.series) series"))
     }
-    if own.minor > current.minor { offers.append((own.lastOfSeries, "stable version")) }
+    if kubeadmRelease.minor > current.minor {
+      offers.append((kubeadmRelease.lastOfSeries, "stable version"))
+    }
     for offer in offers {
       system.print("")
       try show(offer, from: current, nodes, &system)
@@ -52,7 +54,9 @@ struct KubeadmPlan {
     system.print(
       "Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':\n\(Kubeadm.table([header] + kubelets))\n\nUpgrade to the latest \(offer.description):\n"
     )
-    let controlPlaneNodes = nodes.filter { $0.metadata.labels[KubeadmUpgrade.role] != nil }.map(
+    let controlPlaneNodes = nodes.filter {
+      $0.metadata.labels[KubeadmUpgrade.controlPlaneLabel] != nil
+    }.map(
       \.name)
     var rows = [header]
     for component in KubeadmUpgrade.components {
@@ -65,7 +69,7 @@ struct KubeadmPlan {
     system.print(
       "\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply \(target.text)\n"
     )
-    if own != target {
+    if kubeadmRelease != target {
       system.print(
         "Note: Before you can perform this upgrade, you have to update kubeadm to \(target.text).\n"
       )

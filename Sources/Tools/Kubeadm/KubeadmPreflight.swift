@@ -21,7 +21,9 @@ struct KubeadmPreflight {
     checks.requireStopped("kube-scheduler", ports: [10259], &system)
     checks.requireStopped("kube-controller-manager", ports: [10257], &system)
     checks.requireAbsent(
-      (KubeadmUpgrade.components + ["etcd"]).map { "\(ControlPlaneFiles.folder)/\($0).yaml" },
+      (KubeadmUpgrade.components + ["etcd"]).map {
+        "\(ControlPlaneFiles.manifestFolder)/\($0).yaml"
+      },
       &system)
     if isFirst { try checks.checkNode(&system) }
     checks.requireStopped("etcd", ports: [2379, 2380], &system)
@@ -32,7 +34,7 @@ struct KubeadmPreflight {
 
   mutating func requireAbsent(_ paths: [String], _ system: inout System) {
     for path in paths {
-      guard system.known(path)?.isFile == true else { continue }
+      guard system.simulatedFile(path)?.isFile == true else { continue }
       errors.append(
         (
           "FileAvailable-\(path.replacing("/", with: "-"))", "\(path) already exists",

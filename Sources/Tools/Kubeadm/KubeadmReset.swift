@@ -16,9 +16,10 @@ struct KubeadmReset {
       try confirm(&system)
     }
     system.print("[preflight] Running pre-flight checks")
-    if system.known(Self.home + "admin.conf")?.isFile == true {
-      system.print(Kubeadm.reads("reset"))
-      if system.storeHasPeers, system.known(ControlPlaneFiles.folder + "/etcd.yaml")?.isFile == true
+    if system.simulatedFile(Self.home + "admin.conf")?.isFile == true {
+      system.print(Kubeadm.readingConfigMessage("reset"))
+      if system.storeHasPeers,
+        system.simulatedFile(ControlPlaneFiles.manifestFolder + "/etcd.yaml")?.isFile == true
       {
         try StackedEtcd.leave(&system)
       }

@@ -180,8 +180,10 @@ extension System {
   /// The addresses and names of the API servers, starting with the control plane endpoint if there
   /// is one. Never empty.
   mutating func apiServerHosts() throws(Halt) -> [String] {
-    let hosts: [String] = try nodes().filter { $0.metadata.labels[KubeadmUpgrade.role] != nil }
-      .flatMap { $0.body.status.addresses.map(\.address) }
+    let hosts: [String] = try nodes().filter {
+      $0.metadata.labels[KubeadmUpgrade.controlPlaneLabel] != nil
+    }
+    .flatMap { $0.body.status.addresses.map(\.address) }
     if let endpoint = installation().endpoint.host { return [endpoint] + hosts }
     return hosts.isEmpty ? [address ?? ""] : hosts
   }

@@ -19,18 +19,18 @@ extension KubeadmUpgrade {
         "Specified version to downgrade to \"\(target.text)\" is too low; kubeadm can downgrade only 1 minor version at a time"
       )
     }
-    if target.minor > own.minor {
+    if target.minor > kubeadmRelease.minor {
       fatal.append(
-        "\(prefix) is at least one minor release higher than the kubeadm minor release (\(target.minor) > \(own.minor)). Such an upgrade is not supported"
+        "\(prefix) is at least one minor release higher than the kubeadm minor release (\(target.minor) > \(kubeadmRelease.minor)). Such an upgrade is not supported"
       )
-    } else if own < target {
+    } else if kubeadmRelease < target {
       skippable.append(
-        "\(prefix) is higher than the kubeadm version \"\(own.text)\". Upgrade kubeadm first using the tool you used to install kubeadm"
+        "\(prefix) is higher than the kubeadm version \"\(kubeadmRelease.text)\". Upgrade kubeadm first using the tool you used to install kubeadm"
       )
     }
-    if own.minor > target.minor {
+    if kubeadmRelease.minor > target.minor {
       skippable.append(
-        "Kubeadm version \(own.text) can only be used to upgrade to Kubernetes version 1.\(own.minor)"
+        "Kubeadm version \(kubeadmRelease.text) can only be used to upgrade to Kubernetes version 1.\(kubeadmRelease.minor)"
       )
     }
     let outdatedKubelets = nodes.map(\.body.status.nodeInfo.kubeletVersion).filter { version in
@@ -44,7 +44,8 @@ extension KubeadmUpgrade {
     func list(_ errors: [String]) -> String { errors.map { "\t- \($0)\n" }.joined() }
     if !fatal.isEmpty || !skippable.isEmpty && !isForced {
       system.explain(
-        KubeadmReasons.skew(to: target, from: current, kubeadm: own, on: system.hostName))
+        KubeadmReasons.skew(to: target, from: current, kubeadm: kubeadmRelease, on: system.hostName)
+      )
     }
     if !fatal.isEmpty {
       throw Kubeadm.failure(

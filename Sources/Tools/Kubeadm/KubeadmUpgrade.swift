@@ -5,20 +5,22 @@ import Tree
 
 /// `kubeadm upgrade`, as in kubeadm 1.32: upgrades the control plane one component at a time.
 struct KubeadmUpgrade {
-  static let role = "node-role.kubernetes.io/control-plane"
+  static let controlPlaneLabel = "node-role.kubernetes.io/control-plane"
   static let components = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"]
 
   /// The release of the installed kubeadm, which cannot upgrade a cluster to anything newer.
-  let own: Release
+  let kubeadmRelease: Release
 
-  init(_ system: inout System) { own = system.release(of: "kubeadm") ?? system.worldRelease }
+  init(_ system: inout System) {
+    kubeadmRelease = system.release(of: "kubeadm") ?? system.worldRelease
+  }
 
   func run(_ arguments: [String], _ system: inout System) throws(Halt) -> Int32 {
     let rest = Array(arguments.dropFirst())
     switch arguments.first {
     case "plan":
       try system.requireAdminKubeconfig()
-      return try KubeadmPlan(own: own).run(&system)
+      return try KubeadmPlan(kubeadmRelease: kubeadmRelease).run(&system)
     case "apply": return try apply(rest, &system)
     case "node": return try upgradeNode(&system)
     default: throw Kubeadm.unknown(["upgrade"] + arguments)
@@ -33,14 +35,14 @@ struct KubeadmUpgrade {
       throw Kubeadm.failure(
         "preflight", "missing one or more required arguments. Required arguments: [version]")
     }
-    system.print(Kubeadm.reads("upgrade"))
+    system.print(Kubeadm.readingConfigMessage("upgrade"))
     system.print("[upgrade/preflight] Running preflight checks")
     guard let target = Release(requestedVersion) else {
       throw Kubeadm.failure(
         "preflight",
         "couldn't parse Kubernetes version \(goQuoted(requestedVersion)): there is no such release")
     }
-    guard system.known(manifest(of: "kube-apiserver"))?.isFile == true else {
+    guard system.simulatedFile(manifest(of: "kube-apiserver"))?.isFile == true else {
       system.explain(KubeadmReasons.notControlPlane(system.hostName))
       throw Kubeadm.failure(
         "preflight",
@@ -53,7 +55,7 @@ struct KubeadmUpgrade {
     let nodes = try system.nodes()
     let current = try system.clusterRelease()
     system.print("[upgrade/versions] Cluster version: \(current.text)")
-    system.print("[upgrade/versions] kubeadm version: \(own.text)")
+    system.print("[upgrade/versions] kubeadm version: \(kubeadmRelease.text)")
     try check(
       target, from: current, nodes, isForced: options.contains { ["-f", "--force"].contains($0) },
       &system)
@@ -200,10 +202,10 @@ struct KubeadmUpgrade {
     guard system.packages() != nil else {
       throw .exit(1, "error: kubeadm upgrade node runs on a node: ssh NODE")
     }
-    system.print(Kubeadm.reads("upgrade"))
+    system.print(Kubeadm.readingConfigMessage("upgrade"))
     system.print("[upgrade/preflight] Running pre-flight checks")
     let target = try system.clusterRelease()
-    if system.known(manifest(of: "kube-apiserver"))?.isFile == true {
+    if system.simulatedFile(manifest(of: "kube-apiserver"))?.isFile == true {
       try replaceAll(with: target, &system)
       try upgradeKubeletConfiguration(&system)
     } else {
@@ -227,7 +229,7 @@ struct KubeadmUpgrade {
   private func upgradeKubeletConfiguration(_ system: inout System) throws(Halt) {
     let path: String = NodePaths.kubeletConfig
     let suffix: String =
-      own.has(.datedKubeletBackup)
+      kubeadmRelease.has(.datedKubeletBackup)
       ? "-" + backupTime(&system)
       : String(UInt32(truncatingIfNeeded: system.now().unixMicroseconds))
     let backup: String = "/etc/kubernetes/tmp/kubeadm-kubelet-config" + suffix
@@ -253,7 +255,7 @@ extension System {
     request.path = "/version"
     let response = try self.request(request)
     if let failure = response.failure { throw .exit(1, "error: " + failure.message) }
-    guard case .tree(let tree) = response.body else { return .usual }
-    return tree["gitVersion"]?.string.flatMap { Release($0) } ?? .usual
+    guard case .tree(let tree) = response.body else { return .defaultRelease }
+    return tree["gitVersion"]?.string.flatMap { Release($0) } ?? .defaultRelease
   }
 }

@@ -5,7 +5,7 @@
 // Start with `Shell.run`. `Lexer` and `Parser` (in `Syntax`) turn source into a `Program`, which
 // the interpreter in `Execution`, `Expansion` and `Builtins` executes. The interpreter's
 // declaration explains how a loop saves its state so that a long script resumes quickly. Each
-// external command is a `Command` in `Files`, `Filters`, `JQ`, `OpenSSL`, `Packages` or
+// external command is a `Command` in `Files`, `Filters`, `JQ`, `OpenSSL`, `PackageManager` or
 // `Processes`, and is registered in `Shell+Filters.swift`. `Shell.init` receives the others, such
 // as kubectl.
 //
@@ -22,7 +22,7 @@
 // - Note: a `Limitation` shown to the learner, which says that a feature is not simulated.
 // - Place: the workstation, machine or container where a command runs (`ProcessContext.Place`).
 // - The disk: the learner's real disk, which shows through beneath the workstation's simulated
-//   files and is never written. `System.known` returns nil where only the disk can answer, and a
+//   files and is never written. `System.simulatedFile` returns nil where only the disk can answer, and a
 //   `DiskSurvey` lists its names and sizes without reading any contents.
 // - Session: `ShellSession`, the variables, options and jobs that outlive a command line.
 // - Word and field: a word is a token before expansion, and expands to any number of fields.

@@ -38,7 +38,7 @@ package struct Shell: Interpreter {
 
   package func run(_ line: String, _ system: inout System) throws(Halt) -> Int32 {
     if system.depth == 0 { CommandLog.current?.resume(line, process: system.pid) }
-    var interpreter = Interpretation(self)
+    var interpreter = ShellInterpreter(self)
     if let checkpoint = system.takeCheckpoint() as? ShellCheckpoint {
       interpreter.restore(checkpoint, &system)
     } else if system.depth == 0 {

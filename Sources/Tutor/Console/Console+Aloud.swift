@@ -3,7 +3,7 @@ import Messages
 extension Console {
   /// In accessible mode, replaces the arrows and prompt signs in the tutor's output with words that
   /// a screen reader can speak. Otherwise returns the text unchanged.
-  package func aloud(_ text: String) -> String {
+  package func forScreenReader(_ text: String) -> String {
     guard settings.isAccessible else { return text }
     let nothing = Text("nothing", "无")[language]
     return text.split(separator: "\n", omittingEmptySubsequences: false).map { original in

@@ -18,9 +18,9 @@ extension Console {
       timeline.inject(.interrupt(process: shell))
       relayOutput(through: pid)
     }
-    take(pid)
+    collectOutput(pid)
     guard world.processes[pid].inputPrompt != nil else { return !world.processes[pid].isRunning }
-    leave(pid)
+    moveToBackground(pid)
     return true
   }
 

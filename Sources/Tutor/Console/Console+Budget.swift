@@ -96,7 +96,7 @@ extension Console {
   }
 
   private mutating func end(_ poll: Poll, foreground pid: Int) {
-    interrupt(pid, worker: world.worker(of: pid))
+    interrupt(pid, worker: world.awaitedProcess(of: pid))
     running.activity = .idle
     say(Outcome(err: poll.message(at: world.now)[language], exit: 124))
   }

@@ -9,12 +9,12 @@ import Timeline
 extension Console {
   /// True while `rewind` has left the console in the past.
   package var isRewound: Bool {
-    debugger.changeCursor?.wrappedValue.place == timeline.place && isLookingBack
+    debugger.changeCursor?.wrappedValue.position == timeline.position && isLookingBack
   }
 
   /// Hides what has happened so far from `changes` and `rewind`, as when a lesson's step begins.
   package mutating func beginChanges() {
-    debugger.earliestChange = timeline.place
+    debugger.earliestChange = timeline.position
     debugger.changeCursor = nil
   }
 
@@ -38,7 +38,7 @@ extension Console {
       target == cursor.log.changes.count && stop.events == timeline.branch.tip.events
     timeline.go(to: isTip ? timeline.branch.tip : stop)
     cursor.count = target
-    cursor.place = timeline.place
+    cursor.position = timeline.position
     return Outcome(picture: snapshot.page(at: cursor), err: isClamped ? limit[language] + "\n" : "")
   }
 

@@ -24,7 +24,7 @@ extension Console {
   package mutating func forgetCommands() {
     restartTimeline()
     endedLines = []
-    stand()
+    resetUndoLimit()
     beginChanges()
   }
 

@@ -6,7 +6,7 @@ import Timeline
 
 extension Console {
   /// The subset of `settings` that all session types share: language, terminal and rules.
-  package var surroundings: SessionSettings {
+  package var sessionSettings: SessionSettings {
     get {
       var shared = SessionSettings(language: language, columns: settings.columns)
       shared.isTerminal = settings.isTerminal
@@ -28,7 +28,7 @@ extension Console {
     let past = timeline.isInPast ? "@\(world.journal.count)" : ""
     let due = world.isSettled ? "" : "…"
     if let shell = shellPrompt { return timeline.isInPast ? past + " " + shell : shell }
-    let sshPrompt: String? = visited.last.map { "root@\($0)\(past)\(due):\(folder(on: $0))# " }
+    let sshPrompt: String? = sshHosts.last.map { "root@\($0)\(past)\(due):\(folder(on: $0))# " }
     return (isLookingBack ? pastMarker : "") + (sshPrompt ?? "kubestep\(past)\(due)> ")
   }
 
@@ -39,25 +39,25 @@ extension Console {
 
   /// The prompt of the interactive program or SSH session that gets input. Nil on the workstation.
   package var promptElsewhere: String? {
-    shellPrompt ?? visited.last.map { "root@\($0):\(folder(on: $0))# " }
+    shellPrompt ?? sshHosts.last.map { "root@\($0):\(folder(on: $0))# " }
   }
 
   /// Identifies the machine and nested shell that get input, with the machine's working directory.
   package var location: (place: String, folder: String) {
-    ((visited.last ?? "") + (shellPrompt ?? ""), world.memory(at: promptPlace).folder)
+    ((sshHosts.last ?? "") + (shellPrompt ?? ""), world.shellSession(at: promptPlace).folder)
   }
 
   /// The working directory of an SSH session, as bash's prompt shows it.
   private func folder(on host: String) -> String {
-    let folder: String = world.memory(at: .host(host)).folder
+    let folder: String = world.shellSession(at: .host(host)).folder
     return folder == "/root" || folder.hasPrefix("/root/") ? "~" + folder.dropFirst(5) : folder
   }
 
   /// The command that Ctrl-C at an empty prompt runs. It kills the newest job that would still be
   /// in the foreground on a real machine.
   package var lineForInterrupt: String? {
-    let jobs = world.memory(at: promptPlace).jobs
-    let last = running.held.last { world.process($0)?.isRunning == true }
+    let jobs = world.shellSession(at: promptPlace).jobs
+    let last = running.heldJobs.last { world.process($0)?.isRunning == true }
     return jobs.first { $0.pid == last }.map { "kill %\($0.number); wait %\($0.number)" }
   }
 
@@ -72,7 +72,8 @@ extension Console {
 
   /// True inside an SSH session, an interactive program or a trace that the learner started.
   package var isElsewhere: Bool {
-    isAwayFromHome || world.reader != nil || debugger.traceWalk.map { !$0.isOfLesson } ?? false
+    isAwayFromHome || world.reader != nil
+      || debugger.traceWalk.map { !$0.isStartedByLesson } ?? false
   }
 
   /// True when the learner has moved into the past and run nothing but read-only commands since.

@@ -26,7 +26,7 @@ extension Console {
       case .program(let pid):
         if let result = advance(pid, slice) { return result }
       case .settling(let latest):
-        if let path = world.fileWantedBehind {
+        if let path = world.awaitedDiskFile {
           if let result = supplyOrRequest(path) { return result }
         } else {
           settle(latest, atBreaks: true, slice)
@@ -48,11 +48,11 @@ extension Console {
 
   /// Advances the foreground program. Returns nil unless the caller of `advance` must act.
   private mutating func advance(_ pid: Int, _ slice: Slice) -> Advance? {
-    take(pid)
+    collectOutput(pid)
     let foreground = ForegroundProcess(
       pid: pid, rules: settings.rules, isManual: settings.isManual, returnsAtOnce: returnsAtOnce,
       start: running.lineStart,
-      timeLimit: settings.longestLine, cutoff: running.cutoff)
+      timeLimit: settings.lineTimeLimit, cutoff: running.cutoff)
     switch foreground.state(in: world) {
     case .running:
       let printed: Int? = world.process(pid)?.output.count
@@ -68,7 +68,7 @@ extension Console {
       returnToPrompt()
     case .readingInput:
       // The program now owns the prompt. Keep following it, since it may end before the next line.
-      leave(pid)
+      moveToBackground(pid)
       running.exit = 0
       returnToPrompt()
     case .needsFile(let path): return supplyOrRequest(path)
@@ -77,8 +77,8 @@ extension Console {
       if !isContainer || !finishCommand(of: pid, canBecomeJob: true) {
         convertToJob(pid, isContainer: isContainer)
       }
-    case .watchingInBackground: leave(pid)
-    case .watchingObjects: followWatch(pid, worker: world.worker(of: pid))
+    case .watchingInBackground: moveToBackground(pid)
+    case .watchingObjects: followWatch(pid, worker: world.awaitedProcess(of: pid))
     case .watchExhausted: if !finishCommand(of: pid, canBecomeJob: false) { stopWaiting(pid) }
     case .overBudget: return endOverdue(pid)
     case .overPollingLimit: return reachPollingLimit(pid)
@@ -125,13 +125,13 @@ extension Console {
       timeline.inject(.interrupt(process: pid))
       forget(job: worker)
     }
-    take(pid)
+    collectOutput(pid)
   }
 
   /// Forgets a job that ended under `fg`, so that it is not reported again.
   private mutating func forget(job pid: Int) {
     let place: Place = promptPlace
-    var session = timeline.world.memory(at: place)
+    var session = timeline.world.shellSession(at: place)
     session.jobs.removeAll { $0.pid == pid }
     timeline.inject(.remember(session, place))
   }
@@ -150,7 +150,7 @@ extension Console {
 
   /// Goes to a point on the branch: at once if it is near, else in slices so that the driver can show progress.
   mutating func travel(to target: TimelinePosition, _ arrival: RunningLine.Arrival) -> Outcome {
-    timeline.turn(to: target)
+    timeline.restoreCheckpoint(to: target)
     guard target.events - timeline.world.journal.count <= Self.maxEventsPerJump else {
       running.activity = .travelling(target, arrival)
       return Outcome()
@@ -161,7 +161,7 @@ extension Console {
 
   private func text(of arrival: RunningLine.Arrival) -> String {
     switch arrival {
-    case .whereabouts: whereText()
+    case .position: whereText()
     case .event where settings.isLesson: Text("back one event\n", "已后退一个事件\n")[language]
     case .event:
       timeline.world.journal.last.map { Text("back at ", "回到 ")[language] + snapshot.line(for: $0) }
@@ -174,14 +174,14 @@ extension Console {
   private mutating func settle(_ latest: Instant, atBreaks: Bool, _ slice: Slice) {
     let isDue: (World) -> Bool = { $0.queue.nextForegroundInstant.map { $0 <= latest } ?? false }
     guard isDue(world) else { return running.activity = .idle }
-    var traffic: Int = running.traffic
+    var traffic: Int = running.consecutiveTrafficEvents
     run(slice, atBreaks: atBreaks) { entry, world in
       if !entry.signal.isBackground { traffic = entry.signal.isTraffic ? traffic + 1 : 0 }
-      return traffic <= Self.mostTraffic && isDue(world) && world.fileWantedBehind == nil
+      return traffic <= Self.mostTraffic && isDue(world) && world.awaitedDiskFile == nil
     }
     // A container that keeps sending requests to another never settles, so it is not waited for.
     if traffic > Self.mostTraffic, case .settling = running.activity { running.activity = .idle }
-    self.running.traffic = isIdle ? 0 : traffic
+    self.running.consecutiveTrafficEvents = isIdle ? 0 : traffic
   }
 
   /// Settling ends after this many consecutive events that only advance programs and packets.
@@ -205,7 +205,8 @@ extension Console {
     var isAtPause: Bool = false
     var reason: String?
     let events = timeline.run(atMost: limit) {
-      [jobs = running.left, pause = debugger.pause, stops = debugger.stops, language] entry, world
+      [jobs = running.backgroundPrograms, pause = debugger.pause, stops = debugger.stops, language]
+      entry, world
       in
       isAtPause = pause?.matches(entry, world) ?? false
       if atBreaks, !isAtPause { reason = stops.hit(by: entry, world, language) }
@@ -213,15 +214,15 @@ extension Console {
         && jobs.allSatisfy { (world.process($0.pid)?.output.count ?? 0) == $0.taken }
     }
     guard let events else { return 0 }
-    takeLeft()
+    collectBackgroundOutput()
     if isAtPause {
-      if case .program(let pid) = running.activity { take(pid) }
+      if case .program(let pid) = running.activity { collectOutput(pid) }
       debugger.pause = nil
       running.paused = (running.activity, running.taken)
       running.activity = .idle
     } else if let reason {
-      if case .program(let pid) = running.activity { leave(pid) }
-      say(Outcome(out: aloud(reason)))
+      if case .program(let pid) = running.activity { moveToBackground(pid) }
+      say(Outcome(out: forScreenReader(reason)))
       running.activity = .idle
     }
     return events.count
@@ -252,8 +253,8 @@ extension Console {
   }
 
   /// Appends the foreground program's new output to the console's output.
-  mutating func take(_ pid: Int) {
-    if recollect(pid) { return }
+  mutating func collectOutput(_ pid: Int) {
+    if compareOutput(pid) { return }
     guard let process = timeline.world.process(pid), running.taken < process.output.count else {
       return
     }
@@ -266,19 +267,19 @@ extension Console {
 
   /// Returns to the prompt while the program keeps running. Its further output appears as simulated
   /// time advances.
-  mutating func leave(_ pid: Int) {
-    take(pid)
-    running.left.append((pid, running.taken))
+  mutating func moveToBackground(_ pid: Int) {
+    collectOutput(pid)
+    running.backgroundPrograms.append((pid, running.taken))
     running.activity = .idle
   }
 
   /// Turns a program that runs until interrupted, such as a server, into a background job. The
   /// learner can then keep typing, as if in a second terminal.
   private mutating func convertToJob(_ pid: Int, isContainer: Bool) {
-    let worker: Int = world.worker(of: pid)
+    let worker: Int = world.awaitedProcess(of: pid)
     let line = timeline.world.process(worker)?.line ?? ""
     let place: Place = promptPlace
-    var session = timeline.world.memory(at: place)
+    var session = timeline.world.shellSession(at: place)
     if !session.jobs.contains(where: { $0.pid == worker }) {
       session.jobs.removeAll { timeline.world.process($0.pid)?.isRunning != true }
       let number = (session.jobs.map(\.number).max() ?? 0) + 1
@@ -287,10 +288,10 @@ extension Console {
     }
     // The job never ends by itself, so the `fg` that waits for it is interrupted.
     if worker != pid { timeline.inject(.interrupt(process: pid)) }
-    leave(pid)
+    moveToBackground(pid)
     running.exit = 0
     let number = session.jobs.first { $0.pid == worker }?.number ?? 1
-    running.held.append(worker)
+    running.heldJobs.append(worker)
     let keys =
       settings.isTerminal
       ? Text("Ctrl-C or kill %\(number)", " Ctrl-C 或 kill %\(number) ")
@@ -310,22 +311,23 @@ extension Console {
 
   /// Starts to show the output of any job of the prompt's shell that is not followed yet.
   private mutating func followJobs() {
-    for job in timeline.world.memory(at: promptPlace).jobs
-    where !running.left.contains(where: { $0.pid == job.pid }) {
-      running.left.append((job.pid, 0))
+    for job in timeline.world.shellSession(at: promptPlace).jobs
+    where !running.backgroundPrograms.contains(where: { $0.pid == job.pid }) {
+      running.backgroundPrograms.append((job.pid, 0))
     }
-    takeLeft()
+    collectBackgroundOutput()
   }
 
   /// Appends the background programs' new output to the console's output. After a move back in
   /// time, output is shown again when the program prints it again.
-  mutating func takeLeft() {
-    for index in running.left.indices {
-      let output = timeline.world.process(running.left[index].pid)?.output ?? PagedArray()
-      for piece in output.dropFirst(running.left[index].taken) {
+  mutating func collectBackgroundOutput() {
+    for index in running.backgroundPrograms.indices {
+      let output =
+        timeline.world.process(running.backgroundPrograms[index].pid)?.output ?? PagedArray()
+      for piece in output.dropFirst(running.backgroundPrograms[index].taken) {
         running.pieces.append(PrintedText(piece.text, isError: piece.stream == .error))
       }
-      running.left[index].taken = output.count
+      running.backgroundPrograms[index].taken = output.count
     }
   }
 

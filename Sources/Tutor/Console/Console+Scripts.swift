@@ -34,10 +34,10 @@ extension Console {
   package var homePlace: Place { settings.homeHost.map { .host($0) } ?? .workstation }
   package var homeDisk: String { settings.homeHost.map(DiskName.host) ?? DiskName.workstation }
   /// True inside an SSH session that the learner opened.
-  package var isAwayFromHome: Bool { visited.count > (settings.homeHost == nil ? 0 : 1) }
+  package var isAwayFromHome: Bool { sshHosts.count > (settings.homeHost == nil ? 0 : 1) }
 
   /// Closes every SSH session that the learner opened.
-  package mutating func returnHome() { visited = settings.homeHost.map { [$0] } ?? [] }
+  package mutating func returnHome() { sshHosts = settings.homeHost.map { [$0] } ?? [] }
 
   /// Puts files on the prompt's machine, as if they had always been there.
   package mutating func place(files: [(path: String, text: String, isExecutable: Bool)]) {
@@ -66,21 +66,21 @@ extension Console {
     script: String, _ mode: ScriptMode, seconds: Int64 = 300,
     isOverLimit: ((Console) -> Bool)? = nil
   ) -> ScriptResult {
-    let before = (settings: settings, visited: visited, notes: running.notes, debugger: debugger)
-    var session: ShellSession = world.memory(at: homePlace)
+    let before = (settings: settings, visited: sshHosts, notes: running.notes, debugger: debugger)
+    var session: ShellSession = world.shellSession(at: homePlace)
     returnHome()
     clearStops()
     settings.isTerminal = false
-    settings.isLookingFree = false
+    settings.readsTakeNoTime = false
     settings.rules = .v080
-    settings.longestLine = .seconds(seconds)
+    settings.lineTimeLimit = .seconds(seconds)
     settings.language = .english
     settings.isManual = true
     // A world reports each limitation once, but every script has to name its own.
     var fresh: World = world
     fresh.limitations = LimitationLog()
     if mode != .foreground {
-      fresh.remember(
+      fresh.setShellSession(
         settings.homeHost.map(ShellSession.rootLogin) ?? .workstationLogin, at: homePlace)
     }
     // As an argument of `bash -c`, the text would match the script's own `pgrep -f`.
@@ -89,7 +89,7 @@ extension Console {
     timeline = Timeline(fresh)
     timeline.reduceCheckpoints()
     var pid: Int = world.processes.count
-    let jobs: Int = running.left.count
+    let jobs: Int = running.backgroundPrograms.count
     start(
       (mode == .foreground ? ". " : "bash ") + path + " </dev/null"
         + (mode == .background ? " &" : ""))
@@ -97,7 +97,7 @@ extension Console {
     else {
       return ScriptResult(exit: nil, output: "", errors: "", limitations: [])
     }
-    let after: ShellSession = world.memory(at: homePlace)
+    let after: ShellSession = world.shellSession(at: homePlace)
     if mode == .background, let job = after.jobs.last {
       pid = job.pid
       wait(for: pid)
@@ -123,12 +123,12 @@ extension Console {
       errors: process?.text(.error) ?? "",
       limitations: world.limitations.entries.filter { !$0.isAdvice })
     settings = before.settings
-    visited = before.visited
+    sshHosts = before.visited
     running.notes = before.notes
     debugger = before.debugger
     running.pieces = []
     running.exit = 0
-    running.left = Array(running.left.prefix(jobs))
+    running.backgroundPrograms = Array(running.backgroundPrograms.prefix(jobs))
     running.notes.position = 0
     fresh = world
     fresh.files.forget(path, of: homeDisk)
@@ -141,7 +141,7 @@ extension Console {
   /// Runs the world until a background script ends or uses up its budget.
   private mutating func wait(for pid: Int) {
     let start = LineStart(world)
-    let limit: Milliseconds = settings.longestLine
+    let limit: Milliseconds = settings.lineTimeLimit
     let proceeds: (World) -> Bool = {
       $0.process(pid)?.isRunning == true && !start.isOverBudget(in: $0, timeLimit: limit)
     }

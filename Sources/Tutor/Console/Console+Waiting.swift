@@ -20,7 +20,7 @@ extension Console {
   }
 
   /// Takes the output that background jobs and open shells have printed since the last line.
-  package mutating func takeBackgroundOutput() { takeLeft() }
+  package mutating func takeBackgroundOutput() { collectBackgroundOutput() }
 
   /// Ends all SSH sessions and interactive programs, as closing the terminal would.
   package mutating func closeShells() {

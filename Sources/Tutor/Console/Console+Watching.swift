@@ -39,7 +39,7 @@ extension Console {
   /// - Parameter canBecomeJob: true for a container, which continues as a job if it is slow and no command follows it.
   mutating func finishCommand(of pid: Int, canBecomeJob: Bool) -> Bool {
     guard settings.rules.finishesWaits else { return false }
-    let worker: Int = world.worker(of: pid)
+    let worker: Int = world.awaitedProcess(of: pid)
     guard let started = world.process(worker)?.commandStartedAt else { return false }
     let horizon: Instant = world.now + ForegroundProcess.watchTimeout
     let effortLimit: Int = world.totalEffort + Self.mostEffortAhead
@@ -62,7 +62,7 @@ extension Console {
 
   /// Ends a command that would wait until Ctrl-C.
   mutating func stopWaiting(_ pid: Int) {
-    let worker: Int = world.worker(of: pid)
+    let worker: Int = world.awaitedProcess(of: pid)
     let isBlocked: Bool =
       settings.rules.finishesWaits && world.process(worker)?.watchPurpose == .condition
     endForeground(pid, worker: worker, saying: isBlocked ? Self.blocked : Foreground.notice)

@@ -29,7 +29,7 @@ import Why
 /// - Running a line: `Running`, `Budget`, `Watching`, `AttachedShell` and the Looking folder.
 /// - The debugger: `ChangeMoves` and the Verbs folder.
 /// - The prompt: `Prompt`, and the Commands and Completion folders.
-/// - Notes and records: `EndedLines`, `CommandLog`, `Names` and the Limitations folder.
+/// - Notes and records: `EndedLines`, `CommandLog`, `AccountNames` and the Limitations folder.
 /// - Support for lessons: `Scripts`, `Disk`, `Waiting` and `PendingOutput`.
 ///
 /// Higher targets add more, such as the queries that checks make in `Judging`.
@@ -49,9 +49,9 @@ package struct Console: Sendable {
   /// What the lesson's picture currently shows.
   @Shared package var focus = Focus()
   /// The hosts of the open SSH sessions, innermost last.
-  package var visited: [String] = []
+  package var sshHosts: [String] = []
   /// The last output of each read-only line.
-  var recollection = Recollection()
+  var outputHistory = OutputHistory()
   /// The files that `save` has written to the real disk, by path, with their last known contents.
   var saved: [String: DiskFile] = [:]
   private var filesToWrite: [(path: String, bytes: [UInt8])] = []
@@ -75,7 +75,7 @@ package struct Console: Sendable {
     verbs: Verbs.words)
 
   /// Queues a file for the driver to write to the real disk. A replay discards the queue.
-  package mutating func hand(out path: String, _ bytes: [UInt8]) {
+  package mutating func queueWrite(out path: String, _ bytes: [UInt8]) {
     filesToWrite.append((path, bytes))
   }
 
@@ -133,11 +133,11 @@ package struct Console: Sendable {
       captureLine(line, file: words[1])
     } else if let reader = world.reader, Verbs.find(first, words, rules: settings.rules) == nil {
       send(line, to: reader)
-    } else if first == "exit", words.count == 1, isAwayFromHome, let host = visited.popLast() {
+    } else if first == "exit", words.count == 1, isAwayFromHome, let host = sshHosts.popLast() {
       say(Outcome(out: Text("Connection to \(host) closed.\n", "到 \(host) 的连接已关闭。\n")[language]))
     } else if line == "exit", isLookingBack {
       debugger.isAtEvent = false
-      say(travel(to: timeline.branch.tip, .whereabouts))
+      say(travel(to: timeline.branch.tip, .position))
     } else if words == ["minikube", "ssh"], let node = world.runningMinikube {
       let result: Outcome = outcome(of: SSHVerb(), [node])
       log(line, result)
@@ -154,25 +154,25 @@ package struct Console: Sendable {
         debugger.isAtEvent =
           verb is MoveByChangesVerb || ["step", "back", "goto"].contains(verb.names[0])
       }
-      let before: TimelinePosition = timeline.place
+      let before: TimelinePosition = timeline.position
       var outcome = outcome(of: verb, Array(words.dropFirst()))
-      if outcome.exit != 0, timeline.place == before, Shell.chainsCommands(line) {
+      if outcome.exit != 0, timeline.position == before, Shell.chainsCommands(line) {
         let note = Text(
           "\(first) is a tutor command, so it needs its own line. Nothing was run.",
           "\(first) 是教程自带的命令，必须单独占一行。这一行没有执行。")
         outcome = .refused(note[language], exit: outcome.exit)
       }
       log(line, outcome)
-      if timeline.place != before || !isIdle { endedLines = [] }
-      outcome.out = aloud(outcome.out)
+      if timeline.position != before || !isIdle { endedLines = [] }
+      outcome.out = forScreenReader(outcome.out)
       if verb is MapVerb || verb is PictureVerb, outcome.tinted != nil { outcome.form = .drawing }
       if verb is StepVerb || verb is BackVerb, outcome.exit == 0 { suggestChanges() }
       say(laidOut(outcome))
-      takeLeft()
-    } else if isStill || settings.isTerminal && recollection.knows(line) {
-      var copy = scene ?? world
-      if debugger.keptDefinitions != nil { copy.remember(promptSession, at: .workstation) }
-      running.activity = .looking(Look(line, context, in: copy))
+      collectBackgroundOutput()
+    } else if isClockPaused || settings.isTerminal && outputHistory.knows(line) {
+      var copy = worldAtHop ?? world
+      if debugger.keptDefinitions != nil { copy.setShellSession(promptSession, at: .workstation) }
+      running.activity = .looking(ReadOnlyTrial(line, context, in: copy))
     } else {
       start(line)
     }
@@ -200,15 +200,15 @@ package struct Console: Sendable {
   }
 
   /// True when the clock is paused, so that a read-only line takes no simulated time.
-  var isStill: Bool {
+  var isClockPaused: Bool {
     if debugger.traceWalk != nil { return true }
-    return settings.isLookingFree
+    return settings.readsTakeNoTime
       && (settings.typingTime == .zero || timeline.isInPast || !world.isSettled)
   }
 
   /// The state of the prompt's shell now, with the aliases and functions that `undo` has kept.
   var promptSession: ShellSession {
-    var session = world.memory(at: .workstation)
+    var session = world.shellSession(at: .workstation)
     if let keptDefinitions = debugger.keptDefinitions {
       (session.aliases, session.functions) = keptDefinitions
     }
@@ -224,7 +224,7 @@ package struct Console: Sendable {
 
   private var contextWithoutHistory: ProcessContext {
     var context = ProcessContext()
-    if let host = visited.last { context.place = .host(host) }
+    if let host = sshHosts.last { context.place = .host(host) }
     context.language = language
     context.isTerminal = settings.isTerminal
     context.isInteractive = true
@@ -242,19 +242,22 @@ package struct Console: Sendable {
     debugger.isAtEvent = false
     running.lineStart = LineStart(world)
     passTypingTime()
-    if debugger.keptDefinitions != nil, promptSession != world.memory(at: .workstation) {
+    if debugger.keptDefinitions != nil, promptSession != world.shellSession(at: .workstation) {
       timeline.inject(.remember(promptSession, .workstation))
     }
     debugger.keptDefinitions = nil
-    debugger.ground = min(debugger.ground, timeline.place)
-    let before: TimelinePosition = timeline.place
+    debugger.undoLimit = min(debugger.undoLimit, timeline.position)
+    let before: TimelinePosition = timeline.position
     guard let pid = timeline.inject(.line(line, context)) else { return }
     running.lineStart.foreground = (pid, before)
-    running.recollected = settings.isTerminal && settings.isLookingFree ? (pid, isMarked) : nil
+    running.comparedProcess =
+      settings.isTerminal && settings.readsTakeNoTime ? (pid, isMarked) : nil
     running.taken = 0
     // Drop ended programs, whose output is all shown, and this pid, which another branch may have
     // used for another program.
-    running.left = running.left.filter { $0.pid != pid && world.process($0.pid)?.isRunning == true }
+    running.backgroundPrograms = running.backgroundPrograms.filter {
+      $0.pid != pid && world.process($0.pid)?.isRunning == true
+    }
     running.activity = .program(pid)
   }
 
@@ -262,10 +265,10 @@ package struct Console: Sendable {
   private mutating func send(_ line: String, to pid: Int) {
     running.lineStart = LineStart(world)
     passTypingTime()
-    takeLeft()
-    running.left.removeAll { $0.pid == pid }
+    collectBackgroundOutput()
+    running.backgroundPrograms.removeAll { $0.pid == pid }
     running.taken = world.process(pid)?.output.count ?? 0
-    running.lineStart.foreground = (pid, timeline.place)
+    running.lineStart.foreground = (pid, timeline.position)
     timeline.inject(.input(process: pid, line))
     running.activity = .program(pid)
   }
@@ -335,8 +338,8 @@ package struct Console: Sendable {
   /// Handles Ctrl-C: interrupts the foreground program, if any, and stops advancing the world.
   package mutating func interrupt() {
     if case .program(let pid) = running.activity, !interruptShell(attachedTo: pid) {
-      timeline.inject(.interrupt(process: world.worker(of: pid)))
-      take(pid)
+      timeline.inject(.interrupt(process: world.awaitedProcess(of: pid)))
+      collectOutput(pid)
     }
     running.activity = .idle
     endCaptureOfLine()

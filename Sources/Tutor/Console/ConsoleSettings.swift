@@ -17,10 +17,10 @@ package struct ConsoleSettings: Sendable {
   /// the learner controls the clock.
   package var typingTime = Milliseconds.zero
   /// The most simulated time that one line may take.
-  package var longestLine: Milliseconds = .seconds(86_400)
+  package var lineTimeLimit: Milliseconds = .seconds(86_400)
   /// True if read-only lines take no simulated time while the clock is paused: in lessons, at
   /// breakpoints and in the past.
-  package var isLookingFree = false
+  package var readsTakeNoTime = false
   /// True when output goes to a terminal.
   package var isTerminal = false
   package var columns = 80

@@ -21,7 +21,7 @@ package struct Debugger: Sendable {
   /// effects copies them into the world.
   var keptDefinitions: (aliases: StringMap, functions: StringMap)?
   /// The earliest position that `undo` can return to, where the learner's own actions begin.
-  var ground = TimelinePosition(events: 0, injections: 0)
+  var undoLimit = TimelinePosition(events: 0, injections: 0)
   /// The packet capture in progress: its file, and whether it belongs to a single line.
   var capture: CaptureRun?
   /// The open packet trace and its current hop.
@@ -39,7 +39,7 @@ package struct Debugger: Sendable {
   /// True once `step` or `back` has pointed to `forward` and `rewind`.
   package var hasSuggestedChanges: Bool = false
   /// The last output of `map` for each scope, so that the next one can mark the changes.
-  var glances: [Glance] = []
+  var mapHistory: [MapHistory] = []
 
   /// The `Shared` wrappers of both traces, which let a snapshot hold them without a copy.
   var sharedTraces: (walk: Shared<TraceWalk?>, listed: Shared<TraceWalk?>) {

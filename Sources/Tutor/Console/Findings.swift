@@ -3,7 +3,7 @@ import Why
 /// The session's state outside the world that `why` and a task's checks need.
 package struct Findings: Sendable {
   /// The cause that `why` last gave.
-  var givenCause: GivenCause?
+  var givenCause: ReportedCause?
   /// The open task's unmet goal, for `why` to explain. Set only while `why` runs.
   package var unmetGoal: UnmetGoal?
   /// The API reads of the step's commands that returned an object, such as `pods?labelSelector=env` or `nodes/a/proxy`.

@@ -51,9 +51,9 @@ struct ForegroundProcess {
       // A shell whose container has ended is about to be killed.
       return process.lostPlace == nil || world.isSettled ? .readingInput : .running
     }
-    if let path = process.wantedFile ?? world.fileWantedBehind { return .needsFile(path) }
-    if let edit = process.wantedEdit { return .needsEdit(edit) }
-    let worker: Int = world.worker(of: pid)
+    if let path = process.awaitedFile ?? world.awaitedDiskFile { return .needsFile(path) }
+    if let edit = process.awaitedEdit { return .needsEdit(edit) }
+    let worker: Int = world.awaitedProcess(of: pid)
     if cutoff?.isReached(by: pid, from: start, in: world) == true { return .overBudget }
     if world.isHeldByContainers(worker, patience: Self.containerTimeout) {
       return .serving(isContainer: true)

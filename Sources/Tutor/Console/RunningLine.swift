@@ -9,7 +9,7 @@ struct RunningLine: Sendable {
   enum Activity: Sendable {
     case idle
     /// A line is being tried on a copy, in case it is read-only.
-    indirect case looking(Look)
+    indirect case looking(ReadOnlyTrial)
     /// `save` has queued a file for writing, and reads it back to learn the result.
     case saving(Saving)
     /// The process with this ID is in the foreground.
@@ -27,7 +27,7 @@ struct RunningLine: Sendable {
   /// The message to print after a jump in time.
   enum Arrival: Sendable {
     /// The position in time.
-    case whereabouts
+    case position
     /// The event that the jump went back to.
     case event
   }
@@ -42,20 +42,20 @@ struct RunningLine: Sendable {
   /// In a replay, the recorded point at which to end the line.
   var cutoff: Cutoff?
   /// The programs that run in the background, each with the number of output chunks already copied.
-  var left: [(pid: Int, taken: Int)] = []
+  var backgroundPrograms: [(pid: Int, taken: Int)] = []
   /// The background programs that would be in the foreground on a real machine. Ctrl-C at an empty
   /// prompt kills the last one.
-  var held: [Int] = []
+  var heldJobs: [Int] = []
   var exit: Int32 = 0
   /// How many events and changes of activity the line has taken.
   var rounds = 0
   /// The number of consecutive events that only advanced programs and their packets.
-  var traffic = 0
+  var consecutiveTrafficEvents = 0
   /// The activity that `Debugger.pause` suspended, with the number of output chunks already copied.
   var paused: (activity: Activity, taken: Int)?
   /// The disk files that the line's trial run read, which the real run reuses.
   var filesRead: [DiskFile] = []
   /// The program whose output is saved when it ends, for comparison with its next run. If `isHeld`,
   /// the output is buffered until then, so that the changed lines can be marked.
-  var recollected: (pid: Int, isHeld: Bool)?
+  var comparedProcess: (pid: Int, isHeld: Bool)?
 }

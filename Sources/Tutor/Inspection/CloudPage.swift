@@ -17,7 +17,8 @@ extension Snapshot {
           "service-lb-controller: load balancers: \(count)",
           "service-lb-controller：\(count) 个负载均衡器"),
       ] + cloud.loadBalancers.map(\.summary)
-    return head(.cloudControllerManager, manager.elector) + watches(of: .cloudControllerManager)
+    return pageHeading(.cloudControllerManager, manager.elector)
+      + watches(of: .cloudControllerManager)
       + lines.map { $0[language] + "\n" }.joined()
   }
 }

@@ -12,7 +12,8 @@ extension Snapshot {
   }
 
   /// Returns a page's first line, such as `kube-scheduler: running, leads as cp-1_…`.
-  func head(_ component: Component, _ elector: Elector? = nil, name: String? = nil) -> String {
+  func pageHeading(_ component: Component, _ elector: Elector? = nil, name: String? = nil) -> String
+  {
     var text = (name ?? component.shortName) + say(": ", "：")
     switch world.state(of: component) {
     case .down: return text + say("down\n", "已停止\n")
@@ -55,12 +56,12 @@ extension Snapshot {
     case .container(let place):
       let table = world.processTable(at: place).map { "  \($0.number) \($0.state) \($0.command)\n" }
       let work = world.roles(ofContainer: place).filter { !world.api.watches.kinds(of: $0).isEmpty }
-      return head(component, name: name) + table.joined()
+      return pageHeading(component, name: name) + table.joined()
         + work.map { watches(of: $0) + lastWrite(by: $0, &index) }.joined()
     case .unit(let unit, let host):
       let command = world.units(of: host).first { $0.name == unit }?.command
-      return head(component, name: name) + (command.map { "  \($0)\n" } ?? "")
-    default: return head(component, name: name)
+      return pageHeading(component, name: name) + (command.map { "  \($0)\n" } ?? "")
+    default: return pageHeading(component, name: name)
     }
   }
 
@@ -75,7 +76,7 @@ extension Snapshot {
 
   func controllersText(_ index: inout CauseIndex) -> String {
     var text =
-      head(.controllerManager, world.controllers.elector) + watches(of: .controllerManager)
+      pageHeading(.controllerManager, world.controllers.elector) + watches(of: .controllerManager)
     let last: [Int: JournalEntry] = index.lastActions(in: world.journal)
     for name in ControllerName.allCases where name.manager == .controllerManager {
       if world.controllers.disabled.contains(name) {
@@ -95,7 +96,7 @@ extension Snapshot {
 
   func schedulerText() -> String {
     let scheduler = world.scheduler
-    var text = head(.scheduler, scheduler.elector) + watches(of: .scheduler)
+    var text = pageHeading(.scheduler, scheduler.elector) + watches(of: .scheduler)
     let waiting = scheduler.queue.count
     let pods = waiting == 1 ? "1 pod waits" : "\(waiting) pods wait"
     text += say("\(pods) for a node\n", "\(waiting) 个 Pod 在等待节点\n")
@@ -117,7 +118,7 @@ extension Snapshot {
   }
 
   func serverText() -> String {
-    var text = head(.apiServer)
+    var text = pageHeading(.apiServer)
     let store = world.api.store
     text += say(
       world.hasStore ? "reaches etcd, revision \(store.revision)\n" : "does not reach etcd\n",

@@ -14,7 +14,7 @@ extension Snapshot {
     if manager.disabled.contains(first) {
       return Text("\(name): disabled by --controllers\n", "\(name)：已被 --controllers 禁用\n")[language]
     }
-    var text = head(first.manager, name: "\(name) (\(first.manager.name))")
+    var text = pageHeading(first.manager, name: "\(name) (\(first.manager.name))")
     if world.state(of: first.manager) != .down {
       if manager.elector?.isLeading != true {
         text += Text("idle until this instance is the leader\n", "本实例成为 Leader 后才开始工作\n")[language]

@@ -198,7 +198,7 @@ extension Injection {
 extension Snapshot {
   /// True after a command that may have changed what `kubectl config view` prints.
   fileprivate func mayHaveEditedKubeconfig(since earlier: Snapshot) -> Bool {
-    let count: Int = max(0, timeline.place.injections - earlier.timeline.place.injections)
+    let count: Int = max(0, timeline.position.injections - earlier.timeline.position.injections)
     return timeline.injections(before: .max).prefix(count).compactMap(\.line).contains { line in
       ["config", "CONFIG", "minikube", "gcloud"].contains { line.contains($0) }
     }

@@ -77,7 +77,7 @@ extension Snapshot {
 
   func kubeletText(_ kubelet: Kubelet, _ index: inout CauseIndex) -> String {
     let component = Component.kubelet(kubelet.node)
-    var text = head(component) + watches(of: component)
+    var text = pageHeading(component) + watches(of: component)
     let pods = world.api.store.tables[Catalog.pods].sorted().filter {
       ($0 as? Object<Pod>)?.spec.nodeName == kubelet.node
     }

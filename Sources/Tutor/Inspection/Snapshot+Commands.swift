@@ -24,13 +24,13 @@ extension Snapshot {
     var tree: Value = ["name": .string(shellQuoted(found.name))]
     for case (let key, let line?) in [("describe", found.describe), ("logs", found.logs)]
     where world.reader == nil {
-      var look = Look(line, context, in: world)
-      if case .seen = look.run(), look.exitStatus != 0 { continue }
+      var look = ReadOnlyTrial(line, context, in: world)
+      if case .readOnly = look.run(), look.exitStatus != 0 { continue }
       tree[key] = .string(line)
     }
     // The tutor's own commands do not support quoting.
     if let words = found.subject, shellQuoted(found.name) == found.name {
-      var given: GivenCause?
+      var given: ReportedCause?
       let arguments: [String] = words.split(separator: " ").map(String.init)
       if WhyVerb().answer(arguments, in: self, given: &given).exit == 0 {
         tree["why"] = .string("why " + words)
@@ -55,7 +55,7 @@ extension Snapshot {
     let owner = ObjectKey(key.namespace, name)
     guard let index = kind(title), let record = world.api.store.get(index, owner)
     else { return nil }
-    let resource: String = record.resource.word
+    let resource: String = record.resource.cliName
     var found = Candidates(
       name: names.last ?? name, describe: "kubectl describe \(resource) \(word)\(scope)",
       subject: arguments(for: .object(kind: index, owner)))
@@ -70,8 +70,9 @@ extension Snapshot {
 
   /// The namespace of kubectl's current context.
   private var currentNamespace: String {
-    var look = Look("kubectl config view --minify -o 'jsonpath={..namespace}'", context, in: world)
-    guard case .seen = look.run(), look.exitStatus == 0 else { return "" }
+    var look = ReadOnlyTrial(
+      "kubectl config view --minify -o 'jsonpath={..namespace}'", context, in: world)
+    guard case .readOnly = look.run(), look.exitStatus == 0 else { return "" }
     let name: String = look.pieces.map(\.text).joined()
     return name.isEmpty ? "default" : name
   }

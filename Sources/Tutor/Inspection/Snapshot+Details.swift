@@ -160,8 +160,8 @@ extension Snapshot {
     context.place = Place(machine: host)
     context.language = language
     context.switches = world.switches
-    var look = Look(line, context, in: world)
-    guard case .seen = look.run(), look.exitStatus == 0 else { return "" }
+    var look = ReadOnlyTrial(line, context, in: world)
+    guard case .readOnly = look.run(), look.exitStatus == 0 else { return "" }
     return look.pieces.map(\.text).joined()
   }
 
@@ -254,7 +254,7 @@ extension Snapshot {
   /// The fault that impairs a component, or else the causes of its last write.
   private func explanation(of component: Component, _ index: inout CauseIndex) -> String {
     guard world.state(of: component) == .running else {
-      return head(component, name: component.shortName) + faultLine(of: component)
+      return pageHeading(component, name: component.shortName) + faultLine(of: component)
     }
     return lastWrite(by: component == .apiServer ? nil : component, &index)
   }

@@ -82,7 +82,7 @@ extension Check {
       copy.debugger.traceWalk = nil
       // The copy is discarded, so in a settled world a read-only line needs no trial run.
       if copy.world.isSettled, !copy.timeline.isInPast, copy.settings.typingTime == .zero {
-        copy.settings.isLookingFree = false
+        copy.settings.readsTakeNoTime = false
       }
       return copy
     }

@@ -4,11 +4,11 @@ package struct CheckedCommand {
   /// True if the exact number of output lines matters.
   package var isCounted: Bool = false
   /// The literal strings that the check looks for in the output.
-  package var sought: [String] = []
+  package var expectedStrings: [String] = []
 
   package init(text: String, isCounted: Bool = false, sought: [String] = []) {
     self.text = text
     self.isCounted = isCounted
-    self.sought = sought
+    self.expectedStrings = sought
   }
 }

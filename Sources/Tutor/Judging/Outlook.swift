@@ -37,7 +37,7 @@ package struct Outlook {
   }
 
   /// Later states, in which a result that holds at `end` must still hold.
-  package var aftermath: [Check.Scene] {
+  package var laterScenes: [Check.Scene] {
     var scene: Check.Scene = end
     return Self.confirmations.map { seconds in
       scene = advancing(scene, to: horizon + seconds)
@@ -47,7 +47,7 @@ package struct Outlook {
 
   /// A wait after which the checks hold and keep holding; nil if waiting is not enough.
   package func seconds(until checks: [Check]) -> Int? {
-    guard checks.areMet(in: end), aftermath.allSatisfy({ checks.areMet(in: $0) }) else {
+    guard checks.areMet(in: end), laterScenes.allSatisfy({ checks.areMet(in: $0) }) else {
       return nil
     }
     var shortest: Int = horizon

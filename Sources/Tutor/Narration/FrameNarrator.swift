@@ -19,7 +19,7 @@ enum FrameNarrator {
     case .frame(let interface, let packet):
       var printer = Tcpdump(showsLink: false)
       let line =
-        printer.line(packet.bytes, link: packet.network == 0 ? .raw : .ethernet)
+        printer.line(packet.bytes, link: packet.networkOffset == 0 ? .raw : .ethernet)
         .split(separator: "\n").first.map(String.init) ?? ""
       let location = location(interface, world)
       return Text("a frame arrives at \(location): \(line)", "一帧到达 \(location)：\(line)")

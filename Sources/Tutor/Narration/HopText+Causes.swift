@@ -11,8 +11,8 @@ extension HopText {
       switch hop {
       case .wire(let other, let device):
         Text(
-          "It was sent from \(other)/\(device), and \(frame.place) is the other end of that veth pair: whatever enters one end comes out of the other.",
-          "数据包从 \(other)/\(device) 发出，而 \(frame.place) 是这对 veth 的另一端：从一端发出的帧，总是到达另一端。")
+          "It was sent from \(other)/\(device), and \(frame.interfaceLabel) is the other end of that veth pair: whatever enters one end comes out of the other.",
+          "数据包从 \(other)/\(device) 发出，而 \(frame.interfaceLabel) 是这对 veth 的另一端：从一端发出的帧，总是到达另一端。")
       case .route(let decision, let device):
         Text(
           "The longest matching route on \(host) is \(decision.route.text(device: device)).",

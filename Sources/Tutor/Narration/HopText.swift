@@ -9,7 +9,8 @@ package enum HopText {
   package static func comment(_ frame: FrameObservation, _ language: Language) -> String {
     guard language == .chinese else { return frame.comment }
     if frame.hops.isEmpty {
-      return frame.direction == .incoming ? "从 \(frame.place) 进入" : "从 \(frame.place) 发出"
+      return frame.direction == .incoming
+        ? "从 \(frame.interfaceLabel) 进入" : "从 \(frame.interfaceLabel) 发出"
     }
     return frame.hops.map { sentence($0, language) }.joined(separator: "；")
   }

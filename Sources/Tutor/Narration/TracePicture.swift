@@ -13,7 +13,7 @@ package struct TracePicture: Sendable {
       let space = fabric.space(step.frame.interface.namespace)
       // Skip the switch, which has no eth0. It is drawn as the line between the machines.
       guard space.devices.contains(where: { $0?.name == "eth0" }) else { continue }
-      add(step.frame.place, to: fabric.machines[space.machine.index].name)
+      add(step.frame.interfaceLabel, to: fabric.machines[space.machine.index].name)
     }
     // After the first machine, the packet travels upward, from the uplink to the pod.
     for index in columns.indices.dropFirst() { columns[index].places.reverse() }

@@ -15,17 +15,17 @@ struct TraceRow: Sendable {
   /// The TTL of the inner packet; the encapsulating packet has its own.
   let timeToLive: String
   /// True if the frame carries an IPv4 packet inside UDP, as a tunnel does.
-  let isWrapped: Bool
+  let isEncapsulated: Bool
   let contents: String
 
   init(_ step: Trace.Step, number: Int?) {
     self.number = number
-    place = step.frame.place
+    place = step.frame.interfaceLabel
     direction = step.frame.direction.rawValue
     bytes = step.frame.bytes.count
     let packet = step.dissection.layers.last { $0.name == "IPv4" }
     let names = step.dissection.layers.map(\.name)
-    isWrapped = names.firstIndex(of: "UDP").map { names[$0...].contains("IPv4") } ?? false
+    isEncapsulated = names.firstIndex(of: "UDP").map { names[$0...].contains("IPv4") } ?? false
     timeToLive = step.isResolution ? "-" : packet?.value("TTL") ?? "-"
     contents = TraceRow.summary(step.dissection) + TraceRow.request(step.frame)
   }

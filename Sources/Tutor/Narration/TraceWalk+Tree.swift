@@ -76,5 +76,5 @@ extension TraceWalk {
 
 extension NetworkNamespace {
   /// True for the namespace that simulates the switch between the machines.
-  package var isSwitch: Bool { ownName == nil && !devices.contains { $0?.name == "eth0" } }
+  package var isSwitch: Bool { netnsName == nil && !devices.contains { $0?.name == "eth0" } }
 }

@@ -21,7 +21,7 @@ package struct TraceWalk: Sendable {
   package private(set) var position = 0
   /// True if a lesson step started the trace. The lesson then handles Enter, and `exit` leaves the
   /// lesson rather than just the trace.
-  package var isOfLesson = false
+  package var isStartedByLesson = false
   /// The cause that `why` names if the request failed, as a line in each language.
   package var rootCause: Text?
   /// The address that the client was given, before any load balancer.
@@ -35,11 +35,13 @@ package struct TraceWalk: Sendable {
     self.title = title
     self.fabric = fabric
     var packetPath: Set<String> = []
-    for step in trace.steps where !step.isResolution { packetPath.insert(step.frame.place) }
+    for step in trace.steps where !step.isResolution {
+      packetPath.insert(step.frame.interfaceLabel)
+    }
     // An unanswered ARP request is where the path ends.
     let last = trace.steps.lastIndex { !$0.isResolution } ?? -1
     for (index, step) in trace.steps.enumerated() {
-      let isShown = packetPath.contains(step.frame.place) || index > last
+      let isShown = packetPath.contains(step.frame.interfaceLabel) || index > last
       if isShown { steps.append(step) }
       rows.append(TraceRow(step, number: isShown ? steps.count : nil))
     }
@@ -95,7 +97,7 @@ package struct TraceWalk: Sendable {
       + rows.filter { $0.has(words) }.map { TintedText($0.line(placeWidth: width, language), nil) }
     guard words.isEmpty else { return (found, "", losses(language)) }
     var ending = ending(language)
-    if rows.contains(where: \.isWrapped) {
+    if rows.contains(where: \.isEncapsulated) {
       let note: String =
         Text(
           "(TTL is the inner packet's. The outer packet has its own, starting at 64.)\n",
@@ -121,7 +123,7 @@ package struct TraceWalk: Sendable {
 
   /// Returns the root cause of a failure. It is empty in a lesson, which gives its own explanation.
   package func cause(_ language: Language) -> String {
-    guard let rootCause, !isOfLesson else { return "" }
+    guard let rootCause, !isStartedByLesson else { return "" }
     return Text("Cause: ", "原因：")[language] + rootCause[language]
   }
 

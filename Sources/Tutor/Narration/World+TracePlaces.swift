@@ -6,7 +6,7 @@ extension World {
   /// Resolves a typed name to a machine, pod or Docker container. `problem` is the error message to
   /// show if `place` is nil, and is meaningless otherwise.
   package mutating func place(named word: String) -> (name: String, place: Place?, problem: Text) {
-    materialiseNetwork()
+    materializeNetwork()
     let (name, space, problem) = sender(named: word)
     if space != nil || word == Place.workstationName {
       return (name, .init(machine: name), problem)

@@ -40,7 +40,8 @@ package struct HopPage {
     guard !snapshot.isAccessible else { return title }
     guard shows(.interfaces) else { return "\(title)\(hosts)" }
     let lines: [TintedText] = walk.picture.lines(
-      at: step.frame.place, reached: Set(journey.map(\.place)), width: snapshot.columns,
+      at: step.frame.interfaceLabel, reached: Set(journey.map(\.interfaceLabel)),
+      width: snapshot.columns,
       hashes: hashes)
     return "\(title)\(lines.asLines)"
   }
@@ -77,7 +78,7 @@ package struct HopPage {
       "\(walk.title), point \(number) of \(walk.count)", "\(walk.title)，观测点 \(number)/\(walk.count)"
     )
     let hop: Text =
-      walk.isOfLesson
+      walk.isStartedByLesson
       ? point
       : Text(
         "\(walk.title), hop \(number) of \(walk.count)",

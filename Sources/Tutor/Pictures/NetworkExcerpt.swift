@@ -26,7 +26,8 @@ struct NetworkExcerpt {
     // In an overview, put Docker hosts first. They are last in the fabric and would be cut off.
     let preferred =
       path.isEmpty
-      ? (live.filter { $0.ownName != nil } + hosts.filter(\.hasDockerBridge) + hosts).map(\.machine)
+      ? (live.filter { $0.netnsName != nil } + hosts.filter(\.hasDockerBridge) + hosts).map(
+        \.machine)
       : path.map { fabric.space($0).machine }
     let candidates = Set(hosts.map(\.machine))
     var chosen: [MachineID] = []
@@ -55,7 +56,7 @@ struct NetworkExcerpt {
     var shown = Set(visited.prefix(Self.namespaceLimit))
     let others =
       guests.filter { !$0.isSystemPod } + guests.filter { path.isEmpty && $0.isSystemPod }
-    for guest in guests where guest.ownName != nil && shown.count < Self.namespaceLimit {
+    for guest in guests where guest.netnsName != nil && shown.count < Self.namespaceLimit {
       shown.insert(guest.id)
     }
     for guest in others where shown.count < room { shown.insert(guest.id) }

@@ -65,7 +65,7 @@ extension Snapshot {
     }
     while let owner = world.api.controller(of: record), owner.ranksAbove(record) { record = owner }
     let title: String = record.resource.kind + " " + record.name
-    let progress: String = record.progress
+    let progress: String = record.statusSummary
     if record is Object<Pod> {
       return Text("\(title) is now \(progress).", "\(title) 现在的状态是 \(progress)。")
     }
@@ -113,7 +113,7 @@ extension Record {
   /// followed, because others may form a cycle.
   fileprivate func ranksAbove(_ other: any Record) -> Bool {
     other is Object<Pod>
-      ? !(self is Object<Pod>) && !progress.isEmpty
+      ? !(self is Object<Pod>) && !statusSummary.isEmpty
       : other is Object<ReplicaSet> && self is Object<Deployment>
   }
 }

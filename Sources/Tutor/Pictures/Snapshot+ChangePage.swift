@@ -28,7 +28,7 @@ extension Snapshot {
       text.append(picture(at: log.changes[0]))
     }
     // Do not reveal a change that has not happened yet.
-    guard count < log.changes.count, log.changes[count].place <= timeline.branch.tip,
+    guard count < log.changes.count, log.changes[count].position <= timeline.branch.tip,
       let next = log.command(ofChange: count)
     else { return hashes.dimmed(text) }
     let isNewCommand: Bool = next.changes.lowerBound == count && !next.line.isEmpty

@@ -32,12 +32,12 @@ package struct PracticeContext: Sendable {
   /// The line that the console is running.
   var running: String?
   /// The output that the driver has not taken yet.
-  var pieces: [Span] = []
+  var output: [Span] = []
 
   package init(_ surroundings: SessionSettings, isPaced: Bool = true) {
     foreground = Self.emptyConsole
     self.isPaced = isPaced
-    self.surroundings = surroundings
+    self.sessionSettings = surroundings
   }
 
   package init(language: Language) { self.init(SessionSettings(language: language)) }
@@ -57,9 +57,9 @@ package struct PracticeContext: Sendable {
   package var language: Language { foreground.language }
 
   /// The learner's display settings.
-  package var surroundings: SessionSettings {
+  package var sessionSettings: SessionSettings {
     get {
-      var settings = foreground.surroundings
+      var settings = foreground.sessionSettings
       settings.isStyled = isStyled
       settings.isHeadless = isHeadless
       settings.isInteractive = isInteractive
@@ -68,7 +68,7 @@ package struct PracticeContext: Sendable {
       return settings
     }
     set {
-      foreground.surroundings = newValue
+      foreground.sessionSettings = newValue
       isStyled = newValue.isStyled
       isHeadless = newValue.isHeadless
       isInteractive = newValue.isInteractive
@@ -81,24 +81,24 @@ package struct PracticeContext: Sendable {
   mutating func hideCauses(_ isHidden: Bool) { foreground.settings.hidesCauses = isHidden }
 
   /// Replaces the world and keeps the learner's display settings.
-  mutating func put(_ other: Console) {
+  mutating func replaceWorld(_ other: Console) {
     foreground = adopting(other)
     pending = nil
   }
 
   /// Replaces the world with one that is built when it is first needed.
-  mutating func put(_ other: DeferredConsole) {
-    guard rules.defersWorlds else { return put(other.value) }
-    put(Self.emptyConsole)
+  mutating func replaceWorld(_ other: DeferredConsole) {
+    guard rules.defersWorlds else { return replaceWorld(other.value) }
+    replaceWorld(Self.emptyConsole)
     pending = other
   }
 
-  mutating func buildWorld() { if let pending { put(pending.value) } }
+  mutating func buildWorld() { if let pending { replaceWorld(pending.value) } }
 
   /// Returns another console with this one's display settings.
   private func adopting(_ other: Console) -> Console {
     var other = other
-    other.surroundings = foreground.surroundings
+    other.sessionSettings = foreground.sessionSettings
     other.debugger.traceWalk = nil
     other.settings.hidesCauses = foreground.settings.hidesCauses
     return other
@@ -115,10 +115,10 @@ package struct PracticeContext: Sendable {
       columns: foreground.settings.columns, isAccessible: foreground.settings.isAccessible,
       isStyled: isStyled,
       language: language)
-    page.isTerminal = foreground.surroundings.hasTerminalLayout
+    page.isTerminal = foreground.sessionSettings.hasTerminalLayout
     page.withholdsFolds = withholdsSolutions
     write(&page)
-    pieces += page.spans
+    output += page.spans
   }
 
   mutating func say(_ style: Span.Style, _ text: Text) { say(style, Message(text)) }
@@ -211,7 +211,7 @@ package struct PracticeContext: Sendable {
   }
 
   /// True when the line moves along the current packet trace, as Enter does until the packet arrives.
-  func follows(_ line: String) -> Bool {
+  func advancesTrace(_ line: String) -> Bool {
     foreground.debugger.traceWalk != nil && ["", "next", "n", "back", "b"].contains(line)
   }
 
@@ -233,10 +233,10 @@ package struct PracticeContext: Sendable {
     }
   }
 
-  /// Moves the console's new output to `pieces`.
+  /// Moves the console's new output to `output`.
   mutating func collect() {
     for piece in console.drainPieces() {
-      pieces.append(Span(piece))
+      output.append(Span(piece))
     }
   }
 }

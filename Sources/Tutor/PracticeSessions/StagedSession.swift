@@ -23,17 +23,17 @@ extension StagedSession {
   package var isElsewhere: Bool { stage.foreground.isElsewhere }
   package var eventCount: Int { stage.foreground.eventCount }
   package var rounds: Int { stage.foreground.rounds }
-  package var surroundings: SessionSettings {
-    get { stage.surroundings }
-    set { stage.surroundings = newValue }
+  package var sessionSettings: SessionSettings {
+    get { stage.sessionSettings }
+    set { stage.sessionSettings = newValue }
   }
   package mutating func drainFiles() -> [(path: String, bytes: [UInt8])] {
     stage.drainFiles()
   }
 
   package mutating func takeSpans() -> [Span] {
-    defer { stage.pieces = [] }
-    return stage.pieces
+    defer { stage.output = [] }
+    return stage.output
   }
 
   package mutating func judge(after line: String) {}
@@ -73,7 +73,7 @@ extension StagedSession {
   }
 
   mutating func listCommands() {
-    let lines: String = Self.table.commands.listing(language, columns: surroundings.columns)
+    let lines: String = Self.table.commands.listing(language, columns: sessionSettings.columns)
     stage.page { $0.verbatim(.text, lines) }
   }
 

@@ -21,13 +21,14 @@ extension Invitations {
     default: break
     }
     for task in tasks {
-      lines.formUnion(task.solution + task.others.joined() + task.attempts.flatMap(\.lines))
+      lines.formUnion(
+        task.solution + task.alternativeSolutions.joined() + task.attempts.flatMap(\.lines))
     }
     guard let lesson = session.lessonPosition?.lesson else { return }
     for step in lesson.steps {
       lines.formUnion(lesson.commands(quotedIn: step))
       if case .task(let task) = step.content {
-        lines.formUnion(task.attempts.flatMap(\.lines) + task.others.joined())
+        lines.formUnion(task.attempts.flatMap(\.lines) + task.alternativeSolutions.joined())
       }
     }
   }
@@ -58,6 +59,6 @@ extension Invitations {
     let words: [String] = line.split(separator: " ").map(String.init)
     return Owner.table.find(line) != nil || ControlWord.find(line) != nil
       || AnswerReader.confirmation(line) != nil || AnswerReader.isShrug(line)
-      || Verbs.find(words.first ?? "", words, rules: session.surroundings.rules) != nil
+      || Verbs.find(words.first ?? "", words, rules: session.sessionSettings.rules) != nil
   }
 }

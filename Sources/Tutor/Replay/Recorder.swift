@@ -9,7 +9,7 @@ import Tree
 /// Records a running session. It does no I/O: its methods return the lines to append to the
 /// transcript file. Each `now` is in milliseconds of a monotonic clock.
 package struct Recorder: Sendable {
-  private var chain: Chain
+  private var chain: HashChain
   private var tally = Tally()
   /// When the session began.
   private let startTime: Int64
@@ -32,7 +32,7 @@ package struct Recorder: Sendable {
   package static func begin(
     _ header: CastHeader, _ start: SessionStart, at now: Int64
   ) -> (Recorder, [String]) {
-    var recorder = Recorder(Chain(header), now, now, start.surroundings)
+    var recorder = Recorder(HashChain(header), now, now, start.settings)
     recorder.heading = start.heading
     var start: SessionStart = start
     start.provenance.build = Engine.build
@@ -49,12 +49,12 @@ package struct Recorder: Sendable {
     continuing transcript: Transcript, _ session: any Session, at now: Int64, elapsed: Int64 = 0
   ) {
     let time = max(elapsed, transcript.lines.last?.record.time ?? 0)
-    self.init(transcript.chain, now - time, now, session.surroundings)
+    self.init(transcript.chain, now - time, now, session.sessionSettings)
     if transcript.parts.last?.range.isEmpty == false { _ = tally.changes(session.items) }
   }
 
   private init(
-    _ chain: Chain, _ startTime: Int64, _ lastEventTime: Int64, _ surroundings: SessionSettings
+    _ chain: HashChain, _ startTime: Int64, _ lastEventTime: Int64, _ surroundings: SessionSettings
   ) {
     self.chain = chain
     self.startTime = startTime
@@ -80,9 +80,9 @@ package struct Recorder: Sendable {
   }
 
   /// Notes that the session is waiting for a line, and returns its prompt.
-  package mutating func asks(_ session: inout any Session, at now: Int64) -> String {
+  package mutating func beginPrompt(_ session: inout any Session, at now: Int64) -> String {
     let time = max(0, now - startTime)
-    session.pass(to: time)
+    session.setElapsedTime(to: time)
     let text = session.prompt
     prompt = (text, time)
     return text
@@ -100,13 +100,13 @@ package struct Recorder: Sendable {
     _ line: String, _ session: inout any Session, at now: Int64, date: Int64? = nil,
     request: String? = nil, reading: String? = nil
   ) -> [String] {
-    if prompt == nil { _ = asks(&session, at: now) }
+    if prompt == nil { _ = beginPrompt(&session, at: now) }
     guard let (text, asked) = prompt else { return [] }
     prompt = nil
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - startTime))
-    if session.surroundings != surroundings { record.surroundings = session.surroundings }
-    record.reading = reading
-    record.ownWords = ownWords
+    if session.sessionSettings != surroundings { record.settings = session.sessionSettings }
+    record.interpretedAnswer = reading
+    record.unscoredAnswers = ownWords
     ownWords = []
     record.names = GeneratedNames.objectNames(in: line).map {
       TypedName(String($0), in: session.console.world.api)
@@ -118,7 +118,7 @@ package struct Recorder: Sendable {
     record.headingBefore = newHeading(of: session)
     choices = session.openChoices
     self.record = record
-    session.pass(to: record.time)
+    session.setElapsedTime(to: record.time)
     return output(text + line + "\n", at: now)
   }
 
@@ -175,8 +175,8 @@ package struct Recorder: Sendable {
   package mutating func finished(_ session: some ScoredSession, at now: Int64) -> [String] {
     guard var record else { return [] }
     self.record = nil
-    surroundings = session.surroundings
-    record.take(session, &tally)
+    surroundings = session.sessionSettings
+    record.storeResult(session, &tally)
     record.heading = newHeading(of: session)
     record.choices = choices.filter { record.lettersOfWrongAnswer.contains($0.key) }
     return [seal(record.tree, at: now)]
@@ -208,7 +208,7 @@ extension LineRecord {
   }
 
   /// Stores the line's result: exit status, changed items and completion.
-  mutating func take(_ session: some ScoredSession, _ tally: inout Tally) {
+  mutating func storeResult(_ session: some ScoredSession, _ tally: inout Tally) {
     exit = session.exit
     let all = session.items
     items = tally.changes(all)

@@ -66,7 +66,7 @@ package struct Replay: Sendable {
     hasRecordedResults = transcript.format > 1
     provenance = part?.start.provenance
     isFromThisEngine = transcript.isFromThisEngine
-    isHeadless = session.surroundings.isHeadless
+    isHeadless = session.sessionSettings.isHeadless
     translatesNames = !isHeadless && !(isSameContent && transcript.isFromThisEngine)
     spans = self.session.takeSpans()
     screen = spans.map(\.text).joined()
@@ -89,9 +89,9 @@ package struct Replay: Sendable {
     let line = lines[played]
     let record = line.record
     if played > lines.startIndex { screen = "" }
-    if var surroundings = record.surroundings {
+    if var surroundings = record.settings {
       surroundings.isHeadless = isHeadless
-      session.surroundings = surroundings
+      session.sessionSettings = surroundings
     }
     let stepIsOpen = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
     let viewed = session.viewedSolutions
@@ -100,9 +100,9 @@ package struct Replay: Sendable {
     let clusterSeconds: Int? = session.examStatus?.clusterSeconds
     let loads: Int? = omittedLoads
     if let minutes = record.minutes { session.extend(toMinutes: minutes) }
-    session.pass(to: record.asked)
+    session.setElapsedTime(to: record.promptTime)
     if !isHeadless { screen += session.prompt + record.line + "\n" }
-    session.pass(to: record.time)
+    session.setElapsedTime(to: record.time)
     spans = []
     // A submitted exam accepts no more input.
     if stepIsOpen, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
@@ -111,7 +111,7 @@ package struct Replay: Sendable {
     let text: String = spans.map(\.text).joined()
     played += 1
     screen = record.isAbandoned ? line.screen : screen + text
-    let isWithheld: Bool = session.surroundings.withholdsSolutions
+    let isWithheld: Bool = session.sessionSettings.withholdsSolutions
     for step in session.viewedSolutions where !isWithheld && !viewed.contains(step) {
       viewedSolutions.append((step, played))
     }
@@ -244,7 +244,7 @@ package struct Replay: Sendable {
 
   /// The line to submit for a record, adapted to this engine's answer reader and generated names.
   private mutating func input(of record: LineRecord) -> String {
-    if let reading = record.reading, session.answer(in: reading) != nil {
+    if let reading = record.interpretedAnswer, session.answer(in: reading) != nil {
       return translatesNames ? names.translated(reading) : reading
     }
     guard translatesNames else { return record.line }
@@ -283,7 +283,7 @@ package struct Replay: Sendable {
 
   private mutating func compare(_ line: Transcript.Line, hasScreen: Bool) {
     var replayed = line.record
-    replayed.take(session, &tally)
+    replayed.storeResult(session, &tally)
     changedItems = replayed.items
     if replayed.items.contains(where: { $0.outcome != .open }) { numbers = GeneratedNumbers() }
     // A headless lesson skips the commands that only print a report, so exit codes can differ.

@@ -7,7 +7,7 @@ extension Snapshot {
   /// prints it.
   package func flanneldText(_ node: String) -> Outcome {
     var world = world
-    world.materialiseNetwork()
+    world.materializeNetwork()
     guard let fabric = world.network?.fabric, let machine = fabric.machine(named: node),
       let table = fabric.flannelTable(on: machine)
     else {

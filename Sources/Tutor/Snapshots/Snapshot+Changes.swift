@@ -11,7 +11,7 @@ package struct ChangeCursor: Sendable {
   /// The number of changes that have happened.
   package var count: Int
   /// The timeline's position after the move. `count` is stale at any other position.
-  package var place: TimelinePosition
+  package var position: TimelinePosition
   /// The position at which `log` begins.
   let start: TimelinePosition
 }
@@ -26,7 +26,8 @@ extension Snapshot {
 
   /// The change that `forward` or `rewind` stopped at; nil once time has moved in another way.
   package var shownChange: VisibleChange? {
-    guard let cursor = changeCursor?.wrappedValue, cursor.place == timeline.place, cursor.count > 0,
+    guard let cursor = changeCursor?.wrappedValue, cursor.position == timeline.position,
+      cursor.count > 0,
       cursor.log.isCurrent(for: timeline)
     else { return nil }
     return cursor.log.changes[cursor.count - 1]
@@ -37,19 +38,19 @@ extension Snapshot {
   package var currentCursor: ChangeCursor {
     let start: TimelinePosition = max(
       earliestChange, TimelinePosition(events: timeline.start, injections: 0))
-    let position: TimelinePosition = timeline.place
+    let position: TimelinePosition = timeline.position
     if var cursor = changeCursor?.wrappedValue, cursor.start == start,
       cursor.log.isCurrent(for: timeline)
     {
-      if cursor.place != position {
+      if cursor.position != position {
         cursor.count = cursor.log.count(at: position)
-        cursor.place = position
+        cursor.position = position
       }
       return cursor
     }
     let log = ChangeLog(
       timeline, from: min(start, timeline.branch.tip), longestList: longestChangeList)
-    return ChangeCursor(log: log, count: log.count(at: position), place: position, start: start)
+    return ChangeCursor(log: log, count: log.count(at: position), position: position, start: start)
   }
 
   /// Formats text after a prefix. It wraps only in a terminal, so piped output has each sentence on
@@ -127,12 +128,12 @@ extension Snapshot {
       return log.command(ofChange: isBetween ? count : count - 1)
     }
     var past: Timeline = timeline
-    for command in log.commands.reversed() where command.before < timeline.place {
+    for command in log.commands.reversed() where command.before < timeline.position {
       guard command.changes.isEmpty, case .line(let line, let context)? = command.injection else {
         return command
       }
       past.go(to: command.before)
-      if !onlyLooked(line, context, in: past.world) { return command }
+      if !isReadOnly(line, context, in: past.world) { return command }
     }
     return nil
   }
@@ -150,7 +151,7 @@ extension Snapshot {
       return Outcome(out: none[language] + "\n")
     }
     var text: TintedText = command.line.isEmpty ? "" : "$ \(command.line.firstLine)\n"
-    let shown: [Int] = command.changes.filter { log.changes[$0].place <= timeline.branch.tip }
+    let shown: [Int] = command.changes.filter { log.changes[$0].position <= timeline.branch.tip }
     let isRewound: Bool = cursor.count <= shown.last ?? -1
     for index in shown {
       text.append(

@@ -24,7 +24,7 @@ extension Snapshot {
   /// added.
   package func learnerSubjects(since earlier: Snapshot) -> [VisibleChange.Subject] {
     guard continues(earlier) else { return [] }
-    let count: Int = timeline.place.injections - earlier.timeline.place.injections
+    let count: Int = timeline.position.injections - earlier.timeline.position.injections
     let faults: [VisibleChange] = timeline.injections(before: .max).prefix(count)
       .compactMap(ChangeReader.change(of:))
     let created: [VisibleChange.Subject] = creations(since: earlier)

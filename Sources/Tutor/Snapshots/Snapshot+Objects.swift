@@ -73,16 +73,16 @@ extension Snapshot {
   package func continues(_ earlier: Snapshot) -> Bool {
     let old = earlier.timeline
     let new = timeline
-    guard old.start == new.start, old.place.events <= new.place.events,
-      old.place.injections <= new.place.injections
+    guard old.start == new.start, old.position.events <= new.position.events,
+      old.position.injections <= new.position.injections
     else { return false }
-    let last = old.place.events - 1
+    let last = old.position.events - 1
     if let newEntry = world.journal[last], let oldEntry = old.world.journal[last],
       newEntry.id != oldEntry.id || newEntry.at != oldEntry.at
     {
       return false
     }
-    return zip(old.branch.injections.prefix(old.place.injections), new.branch.injections)
+    return zip(old.branch.injections.prefix(old.position.injections), new.branch.injections)
       .allSatisfy { $0.events == $1.events && $0.injection.isSame(as: $1.injection) }
   }
 }

@@ -76,7 +76,7 @@ package struct Snapshot: Sendable {
 
   /// True when an event or an injection has happened since an earlier state.
   package func hasMoved(since earlier: Snapshot) -> Bool {
-    timeline.place > earlier.timeline.place
+    timeline.position > earlier.timeline.position
   }
 
   /// A copy whose world is at an earlier position. It replays from the nearest checkpoint.
@@ -88,7 +88,7 @@ package struct Snapshot: Sendable {
 
   /// A copy whose world is just after the n-th event.
   package func rewound(toEvent number: Int) -> Snapshot {
-    rewound(to: timeline.place(ofEvent: number))
+    rewound(to: timeline.position(ofEvent: number))
   }
 }
 

@@ -52,7 +52,7 @@ package struct Timeline: Sendable {
   }
   package private(set) var branches: [Branch]
   /// The index of the current branch.
-  package private(set) var current = 0
+  package private(set) var branchIndex = 0
   /// The positions that the learner has named with `mark`.
   package private(set) var marks: [(name: String, branch: Int, place: TimelinePosition)] = []
   /// For each injection that has been applied to `world`: the IDs of the events that it scheduled,
@@ -76,14 +76,14 @@ package struct Timeline: Sendable {
     checkpoint()
   }
 
-  package var branch: Branch { branches[current] }
-  package var place: TimelinePosition {
+  package var branch: Branch { branches[branchIndex] }
+  package var position: TimelinePosition {
     TimelinePosition(events: world.journal.count, injections: applied)
   }
   /// True when the present is before the branch's tip.
-  package var isInPast: Bool { place < branch.tip }
+  package var isInPast: Bool { position < branch.tip }
   /// The number of checkpoints that are kept.
-  package var copyCount: Int { checkpoints.count }
+  package var checkpointCount: Int { checkpoints.count }
   /// The event count of the earliest position that can be restored.
   package var start: Int { checkpoints[0].position.events }
 
@@ -99,7 +99,7 @@ package struct Timeline: Sendable {
   @discardableResult
   package mutating func inject(_ injection: Injection) -> Int? {
     if isInPast { fork() }
-    branches[current].injections.append((world.journal.count, injection))
+    branches[branchIndex].injections.append((world.journal.count, injection))
     return applyNext()
   }
 
@@ -125,7 +125,7 @@ package struct Timeline: Sendable {
     case .machineFault(let fault): world.apply(fault)
     case .placeholders(let images, let standIn): world.addPlaceholders(images, as: standIn)
     case .observe(let isObserved): world.observeFrames(isObserved)
-    case .remember(let session, let place): world.remember(session, at: place)
+    case .remember(let session, let place): world.setShellSession(session, at: place)
     }
     outcomes.append((first..<world.queue.scheduledCount + 1, pid))
     noteTip()
@@ -152,7 +152,7 @@ package struct Timeline: Sendable {
     atMost limit: Int, while proceeds: (JournalEntry, World) -> Bool = { _, _ in true }
   ) -> (count: Int, last: JournalEntry)? {
     while hasInjectionHere { applyNext() }
-    let now: Int = place.events
+    let now: Int = position.events
     if now >= nextCheckpoint { checkpoint(isPeriodic: true) }
     var end: Int = nextCheckpoint
     if applied < branch.injections.count { end = min(end, branch.injections[applied].events) }
@@ -182,11 +182,11 @@ package struct Timeline: Sendable {
   }
 
   private mutating func noteTip() {
-    if branch.tip < place { branches[current].tip = place }
+    if branch.tip < position { branches[branchIndex].tip = position }
   }
 
   private mutating func checkpoint(isPeriodic: Bool = false) {
-    let position = place
+    let position = position
     if let last = checkpoints.last, last.position == position { return }
     if isPeriodic, pace.keepsNewest, checkpoints.last?.isPeriodic == true {
       checkpoints.removeLast()
@@ -207,24 +207,24 @@ package struct Timeline: Sendable {
 
   /// Moves to a position on the current branch: backward, or forward over recorded history.
   package mutating func go(to target: TimelinePosition) {
-    turn(to: target)
+    restoreCheckpoint(to: target)
     while approach(target) != nil {}
   }
 
   /// Moves to just after the n-th event. Input that was recorded there is applied when the timeline
   /// continues.
-  package mutating func go(toEvent number: Int) { go(to: place(ofEvent: number)) }
+  package mutating func go(toEvent number: Int) { go(to: position(ofEvent: number)) }
 
   /// The position just after the n-th event.
-  package func place(ofEvent number: Int) -> TimelinePosition {
+  package func position(ofEvent number: Int) -> TimelinePosition {
     let injections = branch.injections.prefix { $0.events < number }.count
     return TimelinePosition(events: max(number, start), injections: injections)
   }
 
   /// If the target is in the past, restores the last checkpoint at or before it. Call `approach` to
   /// replay the rest.
-  package mutating func turn(to target: TimelinePosition) {
-    if target < place { restore(before: target) }
+  package mutating func restoreCheckpoint(to target: TimelinePosition) {
+    if target < position { restore(before: target) }
   }
 
   /// Handles some of the events before a later position, and returns their number. Returns nil once
@@ -233,11 +233,11 @@ package struct Timeline: Sendable {
     _ target: TimelinePosition, atMost limit: Int = .max,
     while proceeds: (JournalEntry, World) -> Bool = { _, _ in true }
   ) -> Int? {
-    if place.events < target.events {
+    if position.events < target.events {
       // An injection that lets time pass may reach the target by itself.
-      while hasInjectionHere, place.events != target.events { applyNext() }
-      let left: Int = max(1, target.events - place.events)
-      if place.events == target.events { return 1 }
+      while hasInjectionHere, position.events != target.events { applyNext() }
+      let left: Int = max(1, target.events - position.events)
+      if position.events == target.events { return 1 }
       if let events = run(atMost: min(limit, left), while: proceeds) { return events.count }
     }
     while applied < min(target.injections, branch.injections.count), hasInjectionHere {
@@ -259,9 +259,9 @@ package struct Timeline: Sendable {
     var new = Branch(name: "branch-\(branches.count)")
     new.injections = branch.injections
     while new.injections.count > applied { new.injections.removeLast() }
-    new.tip = place
+    new.tip = position
     branches.append(new)
-    current = branches.count - 1
+    branchIndex = branches.count - 1
   }
 
   /// Moves to the tip of another branch.
@@ -278,7 +278,7 @@ package struct Timeline: Sendable {
       events: min(targetDivergesAt, currentDivergesAt, world.journal.count),
       injections: min(shared, applied))
     restore(before: common)
-    current = index
+    branchIndex = index
     go(to: target.tip)
   }
 
@@ -289,7 +289,7 @@ package struct Timeline: Sendable {
     guard branches.indices.contains(other) else { return false }
     let injections = branch.injections
     let required = branches[other].injections.prefix(position.injections)
-    guard self.place >= position, injections.count >= required.count else { return false }
+    guard self.position >= position, injections.count >= required.count else { return false }
     let isSame = zip(injections, required).allSatisfy {
       $0.events == $1.events && $0.injection.isSame(as: $1.injection)
     }
@@ -300,13 +300,13 @@ package struct Timeline: Sendable {
 
   package mutating func mark(_ name: String) {
     marks.removeAll { $0.name == name }
-    marks.append((name, current, place))
+    marks.append((name, branchIndex, position))
   }
 
   /// Moves to a marked position, on any branch. Returns false if there is no such mark.
   package mutating func go(toMark name: String) -> Bool {
     guard let mark = marks.first(where: { $0.name == name }) else { return false }
-    if mark.branch != current { visit(mark.branch) }
+    if mark.branch != branchIndex { visit(mark.branch) }
     go(to: mark.place)
     return true
   }

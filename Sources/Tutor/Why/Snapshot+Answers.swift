@@ -185,7 +185,7 @@ extension Snapshot {
         }
         // The pods of one workload share their problem.
         let key: [AnyHashable] = [
-          answer.root.rule.setting, investigation.thing(answer.root.subject),
+          answer.root.rule.setting, investigation.identity(answer.root.subject),
         ]
         if roots.insert(key).inserted { found.append((answer, arguments(for: subject))) }
       }

@@ -96,7 +96,7 @@ extension Snapshot {
       guard let record = Investigation(self).record(of: subject) else { return nil }
       let scope: String =
         ["", "default"].contains(record.namespace) ? "" : " -n " + record.namespace
-      return record.resource.word + "/" + record.name + scope
+      return record.resource.cliName + "/" + record.name + scope
     case .container(.container(let host, "", let id)):
       return dockerContainer(id, on: host).map { "container/" + $0.name }
     case .component(let component): return component.shortName

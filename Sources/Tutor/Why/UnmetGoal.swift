@@ -19,7 +19,7 @@ package struct UnmetGoal: Sendable {
   private let earlierProblem: Answer?
 
   package init(since beginning: Snapshot) {
-    start = beginning.timeline.place
+    start = beginning.timeline.position
     earlierProblem = beginning.currentProblem
   }
 

@@ -22,7 +22,8 @@ package struct WhyVerb: Sendable {
   /// - Parameter given: The cause that the previous `why` reported. It is rechecked, and then
   ///   replaced by the cause in this answer.
   package func answer(
-    _ arguments: [String], in snapshot: Snapshot, goal: UnmetGoal? = nil, given: inout GivenCause?
+    _ arguments: [String], in snapshot: Snapshot, goal: UnmetGoal? = nil,
+    given: inout ReportedCause?
   )
     -> Outcome
   {
@@ -48,7 +49,7 @@ package struct WhyVerb: Sendable {
       found.answer =
         goal.choose(besides: found.answer) ?? (snapshot.hidesCauses ? found.answer : nil)
     }
-    let followsEdit: Bool = given.map { $0.place < snapshot.timeline.place } ?? false
+    let followsEdit: Bool = given.map { $0.position < snapshot.timeline.position } ?? false
     if let answer = found.answer,
       let wait = investigation.wait(inPlaceOf: answer, followsEdit: followsEdit)
     {
@@ -59,7 +60,7 @@ package struct WhyVerb: Sendable {
     }
     if question.isDiagnosis, !snapshot.hidesCauses {
       if let last = given,
-        question.subject.map({ last.things.contains(investigation.thing($0)) }) ?? true
+        question.subject.map({ last.identities.contains(investigation.identity($0)) }) ?? true
       {
         switch investigation.recheck(last) {
         case .obsolete: given = nil
@@ -74,13 +75,13 @@ package struct WhyVerb: Sendable {
           question.followsRepair = true
           page.add(sentence, as: .repaired, label: Text("Repaired: ", "已修复："))
           // A failure from before the repair is out of date.
-          if let line = found.answer?.line, line.before <= last.place {
+          if let line = found.answer?.line, line.before <= last.position {
             found.answer = snapshot.currentProblem(&investigation)
           }
           if found.answer?.severity != .fault { found.answer = wait ?? found.answer }
         }
       }
-      given = found.answer.flatMap { GivenCause($0, &investigation) } ?? given
+      given = found.answer.flatMap { ReportedCause($0, &investigation) } ?? given
     }
     var index = CauseIndex()
     return reply(to: question, found.answer, found.others, on: page, investigation, &index)

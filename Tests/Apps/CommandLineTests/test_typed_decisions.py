@@ -47,7 +47,7 @@ JUSTIFIED: dict[str, dict[str, int]] = {
         "APIServer+Patch": 1,
         "Builder+Run": 2,
         "Endpoint": 2,
-        "Interpretation+Redirections": 1,
+        "ShellInterpreter+Redirections": 1,
         "Investigation+Commands": 1,
     },
 }

@@ -11,7 +11,7 @@ import TranscriptFormat
   func everyRowIsDispatchedListedAndCompleted(_ kind: String) throws {
     let start = try Repository.start(kind)
     var session = try Repository.factory.session(start, "")
-    session.surroundings.columns = 200
+    session.sessionSettings.columns = 200
     // While a question is open, `answer` is read as an answer.
     if kind == "quiz" { session.submit("skip") }
     _ = session.takeSpans()

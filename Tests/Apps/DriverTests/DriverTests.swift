@@ -31,7 +31,7 @@ import TranscriptFormat
     #expect(transcript.lines.count == sample.lines.count)
     for (line, expected) in zip(transcript.lines, sample.lines) {
       var record = line.record
-      record.asked = expected.record.asked
+      record.promptTime = expected.record.promptTime
       record.time = expected.record.time
       record.date = expected.record.date
       #expect(record == expected.record)

@@ -37,7 +37,7 @@ import Testing
       let read =
         switch current.read(line: fields[1], isCommand: Self.commands.contains) {
         case .answer(let words), .reworded(let words): words.joined(separator: " ")
-        case .notOffered: "again"
+        case .invalid: "again"
         case .none: "command"
         }
       #expect(read == fields[0], "\(current.form): \(fields[1])")

@@ -96,7 +96,7 @@ private struct Term {
     grade.history.clock.lastInput = now
     grade.history.clock.isFinished = grade.isCompleted
     grade.history.dates.append(now)
-    grade.history.extent = grade.points.score
+    grade.history.workDone = grade.points.score
     if isRight || grade.isCompleted { grade.history.lastScoringInput = grade.lines }
     if isRight {
       let changes = [grade.items[(grade.lines - 1) % 4].id: 1_000]

@@ -99,13 +99,13 @@ import Tree
     var grade = Self.grade
     grade.items[0].score = 2_000
     #expect(grade.exitStatus == 1 && grade.text(in: .english).contains("pass mark 2.4/4"))
-    grade.mark = PassMark(percent: 50)
+    grade.passMark = PassMark(percent: 50)
     #expect(grade.exitStatus == 0)
   }
 
   @Test func anExamHasAMark() {
     var grade = Self.grade
-    grade.mark = .standard(for: "exam")
+    grade.passMark = .standard(for: "exam")
     grade.isCompleted = true
     grade.items = [ScoredItem(id: "a", kind: "task", maximum: 100)]
     for (score, passes) in [(65, false), (66, true)] {

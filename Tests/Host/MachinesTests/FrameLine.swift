@@ -45,7 +45,7 @@ struct FrameLine {
       "ip", "\(bytes.address(at: 12))", "\(bytes.address(at: 16))", "ttl=\(bytes[8])",
       "len=\(total)", "df=\(fragment >> 14 & 1)",
     ]
-    if !isQuoted { words.append("hdr=" + (Checksum.holds(bytes, 0..<header) ? "ok" : "BAD")) }
+    if !isQuoted { words.append("hdr=" + (Checksum.isValid(bytes, 0..<header) ? "ok" : "BAD")) }
     if isMore || offset > 0 {
       words.append("frag=\(offset)\(isMore ? "+" : "")")
       if offset > 0 { return words }
@@ -60,7 +60,7 @@ struct FrameLine {
         words += ["id=\(payload.number16(at: 4))", "seq=\(payload.number16(at: 6))"]
       }
       if payload[0] == 3, payload[1] == 4 { words.append("mtu=\(payload.number16(at: 6))") }
-      if isWhole, !Checksum.holds(payload, 0..<payload.count) { words.append("sum=BAD") }
+      if isWhole, !Checksum.isValid(payload, 0..<payload.count) { words.append("sum=BAD") }
       if payload[0] == 3 || payload[0] == 11, payload.count >= 28 {
         words += ["about", "{"] + ip(payload[8...], isQuoted: true) + ["}"]
       }
@@ -77,7 +77,7 @@ struct FrameLine {
         let start = Checksum.pseudoHeader(ends.0, ends.1, 17, length: payload.count)
         if sum == 0 {
           words.append("sum=none")
-        } else if !Checksum.holds(payload, 0..<payload.count, start: start) {
+        } else if !Checksum.isValid(payload, 0..<payload.count, start: start) {
           words.append("sum=BAD")
         }
       }
@@ -97,7 +97,7 @@ struct FrameLine {
       words.append("plen=\(total - header - Int(payload[12] >> 4) * 4)")
       if isWhole {
         let start = Checksum.pseudoHeader(ends.0, ends.1, 6, length: payload.count)
-        if !Checksum.holds(payload, 0..<payload.count, start: start) { words.append("sum=BAD") }
+        if !Checksum.isValid(payload, 0..<payload.count, start: start) { words.append("sum=BAD") }
       }
     case 6 where payload.count >= 8:
       words += ["tcp", "\(payload.number16(at: 0))", "\(payload.number16(at: 2))"]

@@ -64,11 +64,11 @@ private struct Recording: Decodable {
     try #require(!wanted.isEmpty)
     var found: [String: [String]] = [:]
     for frame in scenario.replay().lab.frames
-    where !frame.place.hasPrefix("sw/") && !frame.place.hasSuffix("/lo") {
+    where !frame.interfaceLabel.hasPrefix("sw/") && !frame.interfaceLabel.hasSuffix("/lo") {
       guard let line = FrameLine.text(frame.bytes, isRaw: frame.link == .raw, isCut: false) else {
         continue
       }
-      found[frame.place, default: []].append("\(frame.direction.rawValue) \(line)")
+      found[frame.interfaceLabel, default: []].append("\(frame.direction.rawValue) \(line)")
     }
     for place in Set(wanted.keys).union(found.keys).sorted() {
       #expect(wanted[place]?.sorted() == found[place]?.sorted(), "\(name) \(place)")

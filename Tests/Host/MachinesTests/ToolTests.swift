@@ -78,7 +78,7 @@ import Testing
     ] {
       _ = lab.run(on: "pod1", Scenario.split(line))
     }
-    let places = lab.frames.map { "\($0.place) \($0.direction.rawValue)" }
+    let places = lab.frames.map { "\($0.interfaceLabel) \($0.direction.rawValue)" }
     #expect(
       places == [
         "node1/veth0 in", "pod1/eth0 out", "node1/veth0 in", "node1/cbr0 in", "node1/veth1 out",

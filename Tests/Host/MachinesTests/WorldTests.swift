@@ -142,9 +142,9 @@ extension WorldTests {
     lab.sleep(microseconds: 8_000_000)
     let asked = lab.frames.filter { $0.direction == .outgoing }.compactMap { frame -> String? in
       guard let arp = try? ARP.View(frame.bytes, 14..<frame.bytes.count), arp.operation == 1,
-        frame.place.hasSuffix("/cbr0") || frame.place.hasSuffix("/eth0")
+        frame.interfaceLabel.hasSuffix("/cbr0") || frame.interfaceLabel.hasSuffix("/eth0")
       else { return nil }
-      return "\(frame.place) \(frame.bytes.mac(at: 0)) \(arp.targetIP)"
+      return "\(frame.interfaceLabel) \(frame.bytes.mac(at: 0)) \(arp.targetIP)"
     }
     #expect(
       asked.sorted() == [
@@ -162,7 +162,8 @@ extension WorldTests {
     lab.isRecording = true
     let result = lab.run(on: "pod1", ["ping", "-c", "60", "-q", "10.244.2.3"])
     #expect(result.status == 1)
-    let probes = lab.frames.filter { $0.place == "node1/eth0" }.compactMap { frame -> Bool? in
+    let probes = lab.frames.filter { $0.interfaceLabel == "node1/eth0" }.compactMap {
+      frame -> Bool? in
       frame.bytes.number16(at: 12) == Ethernet.arp ? frame.bytes.mac(at: 0).isBroadcast : nil
     }
     #expect(probes.prefix(4) == [false, false, false, true])

@@ -48,8 +48,10 @@ import Testing
       _ = console.run(line) { _ in (nil, "no such file or directory") }
     }
     let frames = try #require(console.world.network?.frames)
-    let found = frames.filter { !$0.place.hasPrefix("sw/") && !$0.place.hasSuffix("/lo") }
-      .map { "\($0.place) \($0.direction.rawValue) \($0.bytes.count)" }.sorted()
+    let found = frames.filter {
+      !$0.interfaceLabel.hasPrefix("sw/") && !$0.interfaceLabel.hasSuffix("/lo")
+    }
+    .map { "\($0.interfaceLabel) \($0.direction.rawValue) \($0.bytes.count)" }.sorted()
     #expect(try Self.recorded(name) == found)
   }
 

@@ -83,7 +83,7 @@ import Testing
       ("UPDATE t SET name = 'bob' WHERE id = 1", "UPDATE 1"), ("DELETE FROM t", "DELETE 2"),
       ("SELECT * FROM u", "relation \"u\" does not exist"),
       ("SELEC 1", "syntax error at or near \"selec\""),
-      ("select max(id) from t", SQLDatabase.plain),
+      ("select max(id) from t", SQLDatabase.unsupportedMessage),
     ]
     for (statement, answer) in statements { #expect(run(statement) == answer, "\(statement)") }
   }

@@ -8,7 +8,7 @@ struct HandshakeTests {
     guard let key = RSAKey(bits: 1024, seed: [7]),
       let (name, _) = try? DistinguishedName.parse("/CN=shop.example")
     else { return nil }
-    let body = CertificateBody(name, key.open, serial: [1], from: 1_767_225_600, days: 30)
+    let body = CertificateBody(name, key.publicKey, serial: [1], from: 1_767_225_600, days: 30)
     let certificate = body.signed(by: name, key)
     return try? KeyPair(certificate: certificate?.pem ?? "", key: key.pem)
   }()
@@ -39,7 +39,7 @@ struct HandshakeTests {
     #expect(arrived?.content == text)
     let answer = client.receive(server?.seal(Array(repeating: 65, count: 40_000)) ?? [])
     #expect(answer?.content.count == 40_000)
-    let end = client.receive(server?.farewell() ?? [])
+    let end = client.receive(server?.closeNotify() ?? [])
     #expect(end?.alert == 0)
     bytes.removeLast()
     #expect(ServerFlight.read(bytes, after: hello) == .incomplete)
@@ -59,7 +59,7 @@ struct TrustTests {
     days: Int64 = 30
   ) throws -> Certificate {
     let names = try (DistinguishedName.parse(subject).name, DistinguishedName.parse(issuer).name)
-    var body = CertificateBody(names.0, key.open, serial: [1], from: 1_767_225_600, days: days)
+    var body = CertificateBody(names.0, key.publicKey, serial: [1], from: 1_767_225_600, days: days)
     body.extensions = [.constraints(isAuthority: isAuthority, isCritical: true)]
     return try #require(body.signed(by: names.1, issuerKey))
   }

@@ -10,9 +10,9 @@ import Testing
 @Suite struct CalicoTests {
   /// The expected values come from a real node with Calico v3.30.
   @Test func namesFollowFromTheirContent() {
-    let forward = CalicoName.marks(of: "FORWARD", ["-A FORWARD HASH --jump cali-FORWARD"])
+    let forward = CalicoName.ruleHashes(of: "FORWARD", ["-A FORWARD HASH --jump cali-FORWARD"])
     #expect(forward == ["wUHhoiAYhphO9Mso"])
-    let input = CalicoName.marks(of: "INPUT", ["-A INPUT HASH --jump cali-INPUT"])
+    let input = CalicoName.ruleHashes(of: "INPUT", ["-A INPUT HASH --jump cali-INPUT"])
     #expect(input == ["Cz_u1IQiXIMmKD4c"])
     #expect(CalicoName.device(of: "nginx", in: "default") == "calic440f455693")
     #expect(CalicoName.chain("cali-pri-", "kns.default") == "cali-pri-kns.default")

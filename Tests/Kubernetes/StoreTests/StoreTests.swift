@@ -69,7 +69,7 @@ import Testing
       let record = Object(metadata, ConfigMap())
       let kind = [Self.kind, Catalog.secrets][random.below(2)]
       switch random.below(20) {
-      case 0: store.passRevision()
+      case 0: store.skipRevision()
       case 1: store.compact(to: store.revision / 2)
       case 2: snapshots.append(store)
       case 3..<8: store.delete(kind, record.key, at: .zero, cause: nil)

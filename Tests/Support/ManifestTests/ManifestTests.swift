@@ -69,12 +69,14 @@ private func yaml(_ problem: String) -> String { "error converting YAML to JSON:
     let text = "# first\na: 1\n---\n---\nspec:\n  containers:\n  - name: x\n    ports: [{p: 1}]\n"
     let documents = try Manifest(parsing: text).documents
     #expect(documents.count == 2)
-    #expect(documents[0].place(of: "a") == TextPosition(line: 2, column: 1))
+    #expect(documents[0].position(of: "a") == TextPosition(line: 2, column: 1))
     #expect(documents[1].firstLine == 4)
-    #expect(documents[1].place(of: "spec") == TextPosition(line: 5, column: 1))
+    #expect(documents[1].position(of: "spec") == TextPosition(line: 5, column: 1))
     #expect(
-      documents[1].place(of: "spec.containers[0].ports[0].p") == TextPosition(line: 8, column: 14))
-    #expect(documents[1].place(of: "spec.containers[0].image") == TextPosition(line: 7, column: 5))
+      documents[1].position(of: "spec.containers[0].ports[0].p")
+        == TextPosition(line: 8, column: 14))
+    #expect(
+      documents[1].position(of: "spec.containers[0].image") == TextPosition(line: 7, column: 5))
     let (good, error) = Manifest.reading("a: 1\n---\nb: [\n")
     #expect(good.count == 1 && error?.line == 4)
   }
@@ -113,7 +115,7 @@ private func yaml(_ problem: String) -> String { "error converting YAML to JSON:
     let document = try StrictYAML.document(
       "title: A pod\nsteps:\n- say: |\n    Hello\n  times: 3\n  ok: true\n")
     #expect(document.value["steps"]?[0]?["say"] == "Hello\n")
-    #expect(document.place(of: "steps[0].times")?.line == 5)
+    #expect(document.position(of: "steps[0].times")?.line == 5)
   }
 
   /// As kubectl 1.32 says of such a file.

@@ -73,12 +73,12 @@ import Testing
         let delay = [0, 100, 200, 500, 500, 500, 80_000, 150_000, 1_100_000, 20_000_000][
           random.below(10)]
         let at = agenda.now.after(microseconds: Int64(delay))
-        let entry = agenda.enter(at: at, background: delay > 1_000_000 || random.below(10) == 0)
+        let entry = agenda.insert(at: at, background: delay > 1_000_000 || random.below(10) == 0)
         let place = expected.firstIndex { entry < $0 } ?? expected.count
         expected.insert(entry, at: place)
       } else {
         #expect(agenda.first?.id == expected[0].id)
-        #expect(agenda.take()?.id == expected.removeFirst().id)
+        #expect(agenda.popFirst()?.id == expected.removeFirst().id)
       }
       #expect(agenda.count == expected.count)
     }

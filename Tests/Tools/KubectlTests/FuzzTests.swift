@@ -59,7 +59,7 @@ import Testing
       guard let process = world.process(pid) else { return nil }
       // `proxy` and `port-forward` wait for connections until somebody ends them.
       if !process.isRunning || world.isServing(pid) { return (world, process) }
-      if let path = process.wantedFile {
+      if let path = process.awaitedFile {
         let found = readManifest(path)
         world.supply(file: path, found.text, problem: found.problem)
       } else if world.isWatching(pid), world.isSettled, !world.hasDeadline(of: pid) {

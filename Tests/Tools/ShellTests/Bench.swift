@@ -19,7 +19,7 @@ struct Bench {
     let pid = world.start(Process(line: line, context: context))
     var steps = 0
     while let process = world.process(pid), process.isRunning, steps < limit {
-      if let path = process.wantedFile {
+      if let path = process.awaitedFile {
         world.supply(file: path, nil, problem: "")
       } else if world.step() == nil {
         break

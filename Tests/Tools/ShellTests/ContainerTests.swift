@@ -52,7 +52,7 @@ import Tree
     let lines = log(world)
     #expect(lines.count > before + 500)
     #expect(lines.last == "tick \(lines.count)")
-    #expect((world.processes.last?.answersKept ?? 99) < 5)
+    #expect((world.processes.last?.tapeLength ?? 99) < 5)
   }
 
   @Test func aBusyLoopLeavesTimeToOthers() {

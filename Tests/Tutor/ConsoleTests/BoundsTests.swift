@@ -93,7 +93,7 @@ import Testing
       let text = "FROM alpine\n" + String(repeating: "RUN echo hi\n", count: steps)
       _ = console.run("cat > Dockerfile <<'E'\n\(text)E") { _ in (nil, "") }
       #expect(console.run("docker build -q .") { _ in (nil, "") }.exit == 0)
-      return console.world.processes.last { $0.line.hasPrefix("docker build") }?.answersKept ?? 0
+      return console.world.processes.last { $0.line.hasPrefix("docker build") }?.tapeLength ?? 0
     }
     #expect(answersKept(12) - answersKept(2) == 10)
   }

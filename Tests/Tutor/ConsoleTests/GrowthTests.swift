@@ -168,11 +168,11 @@ import Timeline
     var console = Console(.numbered(1))
     console.settings.typingTime = .seconds(5)
     for index in 0..<300 { _ = console.run("x=\(index)") { _ in (nil, "") } }
-    #expect(console.timeline.copyCount < 160)
+    #expect(console.timeline.checkpointCount < 160)
     for (index, line) in console.timeline.lines.enumerated().dropFirst().reversed() {
       console.timeline.go(to: line.before)
-      #expect(console.timeline.place == line.before)
-      #expect(console.world.memory(at: .workstation).variables["x"] == "\(index - 1)")
+      #expect(console.timeline.position == line.before)
+      #expect(console.world.shellSession(at: .workstation).variables["x"] == "\(index - 1)")
     }
   }
 }

@@ -97,7 +97,7 @@ import Testing
   ])
   func theLimitOfALineNamesItsLoop(line: String, loop: String) {
     var console = Self.cluster
-    console.settings.longestLine = .seconds(120)
+    console.settings.lineTimeLimit = .seconds(120)
     let outcome = run([line], in: &console)
     #expect(
       outcome.exit == 124 && outcome.err.contains("\n  " + loop) && !outcome.out.contains("after"))
@@ -105,7 +105,7 @@ import Testing
 
   @Test func aNestedShellReturnsToItsPrompt() {
     var console = Self.cluster
-    console.settings.longestLine = .seconds(60)
+    console.settings.lineTimeLimit = .seconds(60)
     let outcome = run(
       ["docker exec -i box sh", "while true; do sleep 1; done > /tmp/log; echo after", "hostname"],
       in: &console)

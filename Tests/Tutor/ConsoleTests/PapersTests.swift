@@ -45,7 +45,7 @@ import Testing
   private static func sandbox(_ world: String, in language: Language) -> Console {
     var console = Console(Worlds.named(world) ?? .standard, language: language)
     console.settings.typingTime = Console.sandboxTypingTime
-    console.settings.isLookingFree = true
+    console.settings.readsTakeNoTime = true
     console.settings.isTerminal = true
     return console
   }

@@ -14,7 +14,7 @@ struct DrawTests {
     let practice = try Self.bank.get()
     var seen: Set<String> = []
     for seed in UInt64(1)...100 {
-      let draw = Set(try #require(practice.setTasks(topics: ["cka"], count: 16, seed: seed)))
+      let draw = Set(try #require(practice.chooseTasks(topics: ["cka"], count: 16, seed: seed)))
       #expect(draw.count == 16 && !draw.isDisjoint(with: Self.administration))
       if seed <= 30 { seen.formUnion(draw) }
     }
@@ -28,13 +28,13 @@ struct DrawTests {
     // A first sitting has an empty history, and so the same mix as the next one.
     var history = ExamHistory()
     let first = try #require(
-      practice.setTasks(topics: topics, count: 16, seed: 1, history: history))
+      practice.chooseTasks(topics: topics, count: 16, seed: 1, history: history))
     let missed = first.prefix(3)
     let solved = first.dropFirst(3)
     history.add(first.map { ($0, solved.contains($0)) }, seed: 1)
     for seed in UInt64(1)...20 {
       let next = Set(
-        try #require(practice.setTasks(topics: topics, count: 16, seed: seed, history: history)))
+        try #require(practice.chooseTasks(topics: topics, count: 16, seed: seed, history: history)))
       #expect(next.count == 16 && next.isDisjoint(with: solved))
       #expect(next.intersection(missed).count >= 2, "missed: \(missed)")
     }
@@ -53,7 +53,7 @@ struct DrawTests {
     var last: [String: (sitting: UInt64, choices: Template.Choices)] = [:]
     for sitting in UInt64(1)...10 {
       let draw = try #require(
-        practice.setTasks(topics: [exam], count: 16, seed: sitting, history: history))
+        practice.chooseTasks(topics: [exam], count: 16, seed: sitting, history: history))
       mixes.insert(draw.map(group).sorted())
       #expect(draw.count(where: curriculum.fullTasks.contains) >= 11)
       // Even a learner who missed everything gets new tasks, for as long as there are some.

@@ -11,7 +11,7 @@ import Testing
   private func stage(_ rules: Rules) -> PracticeContext {
     var stage = PracticeContext(language: .english)
     stage.rules = rules
-    stage.surroundings.rules = rules
+    stage.sessionSettings.rules = rules
     return stage
   }
 

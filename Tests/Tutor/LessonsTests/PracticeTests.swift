@@ -73,10 +73,10 @@ import Testing
     var exam = try Exam(
       practice, setting: ["labelled", "second"], seed: 3, minutes: 10,
       on: PracticeContext(language: .english))
-    exam.surroundings.withholdsSolutions = isWithheld
+    exam.sessionSettings.withholdsSolutions = isWithheld
     var report = ""
     for (seconds, line) in [(5, "kubectl get pods"), (60, "next"), (135, "task 1"), (900, "ls")] {
-      exam.pass(to: Int64(seconds) * 1_000)
+      exam.setElapsedTime(to: Int64(seconds) * 1_000)
       report = exam.type(line)
     }
     let tasks = exam.tree.list("tasks")
@@ -91,7 +91,7 @@ import Testing
       on: PracticeContext(language: .chinese)
     )
     #expect(exam.prompt.contains("1/2 0:10:00"))
-    exam.pass(to: 61_000)
+    exam.setElapsedTime(to: 61_000)
     #expect(exam.prompt.contains("0:08:59"))
     for line in ["back", "why", "undo"] { #expect(exam.type(line).contains("教程")) }
     for line in exam.tasks[0].assignment.attempts[0].lines { exam.type(line) }
@@ -181,7 +181,7 @@ import Testing
     var changes: [Int] = []
     for quality in [5, 4, 3, 2, 1, 0] {
       var item = Repetition()
-      item.take(quality: quality)
+      item.record(quality: quality)
       changes.append(item.easiness)
       #expect(item.interval == 1)
     }
@@ -189,33 +189,33 @@ import Testing
     var item = Repetition()
     var intervals: [Int] = []
     for quality in [4, 4, 4, 4, 4, 2, 4, 4] {
-      item.take(quality: quality)
+      item.record(quality: quality)
       intervals.append(item.interval)
     }
     #expect(intervals == [1, 6, 15, 38, 95, 1, 6, 15])
-    for _ in 0..<50 { item.take(quality: 3) }
+    for _ in 0..<50 { item.record(quality: 3) }
     #expect(item.easiness == 130)
   }
 
   @Test func anEarlyAnswerKeepsTheSchedule() {
     var memory = ReviewSchedule()
-    for _ in 0..<5 { memory.take("pairs", score: 1_000, on: 100) }
+    for _ in 0..<5 { memory.record("pairs", score: 1_000, on: 100) }
     #expect(memory.nextDue(among: ["pairs"]) == 101)
-    for day in [101, 103, 106] { memory.take("pairs", score: 1_000, on: day) }
+    for day in [101, 103, 106] { memory.record("pairs", score: 1_000, on: day) }
     #expect(memory.nextDue(among: ["pairs"]) == 107)
-    memory.take("pairs", score: 0, on: 106)
+    memory.record("pairs", score: 0, on: 106)
     #expect(memory.due(on: 106) == ["pairs"])
   }
 
   @Test func whatWasMissedComesBack() throws {
     var memory = ReviewSchedule()
-    memory.take("pairs", score: 1_000, on: 100)
-    memory.take("scaled", score: 0, on: 100)
+    memory.record("pairs", score: 1_000, on: 100)
+    memory.record("scaled", score: 0, on: 100)
     #expect(memory.due(on: 100) == ["scaled"])
     #expect(
       practice.choose(count: 9, seed: 1, memory: memory, today: 100, onlyDue: true) == ["scaled"])
     // Known at the second try of the same day: it rests until tomorrow.
-    memory.take("scaled", score: 1_000, on: 100)
+    memory.record("scaled", score: 1_000, on: 100)
     #expect(memory.due(on: 100) == [])
     #expect(memory.due(on: 101) == ["pairs", "scaled"])
     let all = try #require(practice.choose(count: 9, seed: 1, memory: memory, today: 100))

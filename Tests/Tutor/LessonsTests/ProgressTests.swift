@@ -20,7 +20,7 @@ import Testing
       "small/en.md": renamed(SmallLesson.english), "small/zh-Hans.md": renamed(SmallLesson.chinese),
     ])
     var after = Walkthrough(lesson)
-    after.goOn(after: before.items)
+    after.resume(after: before.items)
     #expect(after.prompt == "small 3/6 answer? ")
     #expect(after.score.steps[1].state == .right)
   }
@@ -30,7 +30,7 @@ import Testing
     let before = try halfway()
     #expect(before.items.contains { $0.outcome == .passed })
     var after = Walkthrough(before.lesson)
-    after.goOn(after: before.items)
+    after.resume(after: before.items)
     #expect(after.items.allSatisfy { $0.score == 0 })
     #expect(after.items.filter { $0.outcome == .earlier }.count == 2)
   }

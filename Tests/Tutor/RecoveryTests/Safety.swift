@@ -91,7 +91,7 @@ struct Safety {
   private func checkMachines(_ world: World) throws(Violation) {
     let workers = world.kubelets.names.flatMap { world.kubelets[$0]?.workers.values ?? [] }
     try requireDistinct(
-      workers.filter { !$0.isQuiet && !$0.pod.spec.hostNetwork }.map(\.address),
+      workers.filter { !$0.hasNoLiveContainers && !$0.pod.spec.hostNetwork }.map(\.address),
       "no two live pods share an address")
     for engine in world.dockers {
       try requireDistinct(

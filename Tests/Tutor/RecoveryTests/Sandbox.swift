@@ -82,8 +82,8 @@ struct Sandbox {
   /// Goes back to a percentage of the session's events, and forward again.
   func checkTimeTravel(toPercent percent: Int) throws(Violation) {
     var timeline = console.timeline
-    let first = initial.timeline.place.events
-    let end = timeline.place
+    let first = initial.timeline.position.events
+    let end = timeline.position
     timeline.go(toEvent: first + (end.events - first) * percent / 100)
     timeline.go(to: end)
     try compare(timeline.world, "going back and forward gives the same world")

@@ -27,7 +27,7 @@ struct Testbed: Sendable {
     let (round, world) = index.quotientAndRemainder(dividingBy: variants.count)
     let testbed = try Testbed(
       variants[world].world, after: variants[world].lines,
-      release: (round + world) % 2 == 0 ? .newest : .usual)
+      release: (round + world) % 2 == 0 ? .newest : .defaultRelease)
     built.withLock { $0[index] = testbed }
     return testbed
   }

@@ -52,7 +52,7 @@ extension World {
         "a pod's status is true", pod.name)
     }
     for worker in kubelets.names.flatMap({ kubelets[$0]?.workers.values ?? [] })
-    where !worker.isQuiet {
+    where !worker.hasNoLiveContainers {
       try require(
         pods.contains { $0.runtimeUID == worker.uid }, "only listed pods run", worker.pod.name)
     }

@@ -46,7 +46,7 @@ import TranscriptFormat
   @Test func aTornLastLineIsNoError() throws {
     for cut in stride(from: 1, to: 300, by: 7) {
       let transcript = try Transcript(parsing: String(SampleSession.recorded.dropLast(cut)))
-      #expect(!transcript.isComplete || cut <= 20)
+      #expect(!transcript.hasEndRecord || cut <= 20)
       #expect(transcript.changedAt == nil)
     }
   }
@@ -54,7 +54,7 @@ import TranscriptFormat
   @Test func editorsMayHaveSavedIt() throws {
     let text = "\u{FEFF}" + SampleSession.recorded.replacing("\n", with: "\r\n")
     let transcript = try Transcript(parsing: text)
-    #expect(transcript.changedAt == nil && transcript.isComplete)
+    #expect(transcript.changedAt == nil && transcript.hasEndRecord)
     #expect(transcript.lines.count == SampleSession.lines.count)
   }
 
@@ -87,7 +87,7 @@ import TranscriptFormat
     replay.finish()
     var session = replay.session
     var recorder = Recorder(continuing: cut, session, at: 1_000)
-    var text = String(decoding: SampleSession.recorded.utf8.prefix(cut.wholeBytes), as: UTF8.self)
+    var text = String(decoding: SampleSession.recorded.utf8.prefix(cut.resumeOffset), as: UTF8.self)
     text += SampleSession.record(["kubectl get deployments", "map"], &recorder, &session)
     let whole = try SampleSession.replay(text)
     #expect(whole.divergence == nil && whole.played == cut.lines.count + 2)

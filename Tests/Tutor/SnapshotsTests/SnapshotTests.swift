@@ -39,7 +39,7 @@ extension Console {
   }
 
   @Test mutating func aRewoundCopyExplainsThePast() {
-    let position: TimelinePosition = console.timeline.place
+    let position: TimelinePosition = console.timeline.position
     console.enter(repair, "sleep 30")
     let present: Snapshot = console.snapshot
     #expect(hasCause(present.rewound(to: position)))

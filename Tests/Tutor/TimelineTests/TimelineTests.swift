@@ -84,14 +84,15 @@ private func rolledOut() -> Console {
     var digests: [(event: Int, digest: String)] = []
     for _ in 0..<60 {
       guard console.timeline.run(atMost: 1) != nil else { break }
-      digests.append((console.timeline.place.events, console.digest()))
+      digests.append((console.timeline.position.events, console.digest()))
     }
     #expect(digests.count == 60)
     // One at the start, and those made in passing.
-    #expect(keepsNewest ? console.timeline.copyCount <= 2 : console.timeline.copyCount > 6)
+    #expect(
+      keepsNewest ? console.timeline.checkpointCount <= 2 : console.timeline.checkpointCount > 6)
     for known in digests.reversed() where known.event > start {
       console.timeline.go(toEvent: known.event)
-      #expect(console.timeline.place.events == known.event)
+      #expect(console.timeline.position.events == known.event)
       #expect(console.digest() == known.digest)
     }
   }

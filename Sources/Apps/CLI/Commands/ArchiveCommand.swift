@@ -116,10 +116,11 @@ struct ArchiveCommand: ParsableCommand {
       try CourseChecker(classroom.files).proofOfCourse()
     }
     var report: String = course.text
-    let targets = names.map { Proving.Target(name: $0, folder: classroom.files.root).sharded }
+    let targets = names.map { ParallelCheck.Target(name: $0, folder: classroom.files.root).sharded }
     let status: Int32 = max(
       course.exitCode,
-      try Proving(targets: targets, options: ["--lang=" + CLIMessages.language.rawValue]).run {
+      try ParallelCheck(targets: targets, options: ["--lang=" + CLIMessages.language.rawValue]).run
+      {
         report += $0
       })
     guard status > 0 else { return }

@@ -53,7 +53,7 @@ struct AssignmentCheck {
           path: path)
       } catch {
         let error = ExitError(error)
-        let location: String = error.place.path == path ? "" : path + ": "
+        let location: String = error.location.path == path ? "" : path + ": "
         Output.write("FAIL  \(location)\(error.reason)\n")
         status = max(status, error.status == 3 ? 3 : failureStatus)
       }

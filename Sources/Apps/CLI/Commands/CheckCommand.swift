@@ -58,7 +58,7 @@ struct CheckCommand: ParsableCommand {
       lang,
       lessons: lessons ?? names.first.flatMap { try? CourseFolder.path(named: $0, lessons: nil) })
     var status: Int32 = 0
-    var targets: [Proving.Target] = []
+    var targets: [ParallelCheck.Target] = []
     if names.isEmpty { targets = try self.targets(in: CourseFiles.folder(lessons), &status) }
     let assignments: [String] = names.flatMap(AssignmentCheck.files)
     status = max(status, AssignmentCheck(lessons: lessons).run(assignments))
@@ -71,7 +71,7 @@ struct CheckCommand: ParsableCommand {
         let files = try CourseFiles.find(lessons ?? paths.compactMap { $0 }.first)
         let proof = try courseProof(files)
         if proof.isListBroken, !worker { throw ExitError(status: report(proof.proofOfCourse())) }
-        targets.append(Proving.Target(name: try id(of: name, proof), folder: files.root))
+        targets.append(ParallelCheck.Target(name: try id(of: name, proof), folder: files.root))
       }
     }
     if shard == nil, !quick { targets = targets.map(\.sharded) }
@@ -85,14 +85,14 @@ struct CheckCommand: ParsableCommand {
       if warningsAsErrors { options.append("--warnings-as-errors") }
       if quick { options.append("--quick") }
       if answers { options.append("--answers") }
-      status = max(status, try Proving(targets: targets, options: options).run())
+      status = max(status, try ParallelCheck(targets: targets, options: options).run())
     }
     if status > 0 { throw ExitError(status: status) }
   }
 
   /// Returns the lessons and practice to check in a folder. For a whole course, this first checks
   /// the files that its lessons share, and raises `status` if they fail.
-  private func targets(in path: String, _ status: inout Int32) throws -> [Proving.Target] {
+  private func targets(in path: String, _ status: inout Int32) throws -> [ParallelCheck.Target] {
     let folder = try CourseFolder(path)
     let proof = try courseProof(folder.files)
     if folder.lesson == nil || proof.course.isStandalone && folder.files.has("glossary.yaml") {
@@ -104,7 +104,7 @@ struct CheckCommand: ParsableCommand {
     {
       ids.append("practice")
     }
-    return ids.map { Proving.Target(name: $0, folder: folder.files.root) }
+    return ids.map { ParallelCheck.Target(name: $0, folder: folder.files.root) }
   }
 
   /// Resolves an argument to the ID of a lesson, a question or an exam task, or to `practice` or
@@ -123,7 +123,7 @@ struct CheckCommand: ParsableCommand {
     return try CourseFiles.item(name, in: course).id
   }
 
-  private func check(_ target: Proving.Target) throws -> Int32 {
+  private func check(_ target: ParallelCheck.Target) throws -> Int32 {
     let proof = try courseProof(CourseFiles.find(target.folder))
     let isPractice = target.name == "practice"
     var status: Int32 = 0

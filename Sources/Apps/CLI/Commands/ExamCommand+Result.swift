@@ -34,8 +34,8 @@ extension ExamCommand {
     else { return showRecordedReport(attempt.transcript) }
     let profile = TerminalProfile.current()
     var settings: SessionSettings = .ofLesson(profile, language)
-    settings.withholdsSolutions = session.surroundings.withholdsSolutions
-    session.surroundings = settings
+    settings.withholdsSolutions = session.sessionSettings.withholdsSolutions
+    session.sessionSettings = settings
     let spans: [Span] = session.solutions
     guard let report = ExamScreen(session, spans, options: factory.options(for: learner ?? ""))
     else { return showRecordedReport(attempt.transcript) }

@@ -90,7 +90,7 @@ struct ExamCommand: ParsableCommand {
     }
     let practice = try factory.classroom().practice(for: "exam")
     let profile = TerminalProfile.current()
-    let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
+    let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.randomSeed : 1)
     if list { return try show(practice, seed, language) }
     let isPaced = profile.isInputTerminal && !solve
     let savesProgress: Bool = isPaced || learner != nil && !solve
@@ -142,7 +142,7 @@ struct ExamCommand: ParsableCommand {
       let isSameTopic: Bool =
         topic.isEmpty || saved.setup["topics"]?.array?.compactMap(\.string) == topic
       return isSameTopic && count == saved.chosen.count
-        || practice.setTasks(topics: topic, count: count, seed: saved.seed) == saved.chosen
+        || practice.chooseTasks(topics: topic, count: count, seed: saved.seed) == saved.chosen
     }
     guard let driver = try opener.resume(accepts: isRequested)?.driver else {
       return try opener.begin().driver

@@ -40,13 +40,13 @@ struct ExchangeOptions: ParsableArguments {
     topics: [String], seed: UInt64?, from factory: SessionFactory, _ language: Language
   ) throws -> Bool {
     guard let format else { return false }
-    guard Exchange.formats.contains(format) else { throw Exchange.unknown(format) }
+    guard QuestionExchange.formats.contains(format) else { throw QuestionExchange.unknown(format) }
     if let imported, topics.isEmpty, !["anki", "json"].contains(format) {
-      try Exchange.write(try Exchange.read(imported, language), as: format)
+      try QuestionExchange.write(try QuestionExchange.read(imported, language), as: format)
       return true
     }
     let practice = try importedQuestions(language)?.practice ?? factory.classroom().practice()
-    let seed = seed ?? (TerminalProfile.current().isInputTerminal ? PracticeFiles.chance : 1)
+    let seed = seed ?? (TerminalProfile.current().isInputTerminal ? PracticeFiles.randomSeed : 1)
     guard let chosen = practice.choose(topics: topics, count: .max, seed: seed) else {
       throw ExitError(
         unknown: Text("topic", "主题"), topics.joined(separator: " "), choices: practice.subjects)
@@ -54,7 +54,7 @@ struct ExchangeOptions: ParsableArguments {
     let questions = try PracticeFiles.reading { () throws(LessonProblem) in
       try practice.questions(chosen, seed: seed)
     }
-    try Exchange.write(questions, as: format, seed: seed, language)
+    try QuestionExchange.write(questions, as: format, seed: seed, language)
     return true
   }
 }

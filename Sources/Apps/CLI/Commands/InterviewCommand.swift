@@ -91,14 +91,14 @@ struct InterviewCommand: ParsableCommand {
     let classroom = try factory.classroom()
     let profile = TerminalProfile.current()
     let printsSheet = list || export != nil
-    let memory = MemoryFile(
+    let memory = ReviewFile(
       learner, isKept: !printsSheet && (profile.isInputTerminal || learner != nil))
     let isPaced: Bool = profile.isInputTerminal && !json && !printsSheet
-    let sessionSeed: UInt64 = seed ?? (isPaced ? PracticeFiles.chance : 1)
+    let sessionSeed: UInt64 = seed ?? (isPaced ? PracticeFiles.randomSeed : 1)
     let choice = InterviewChoice(
       subjects: subjects, ids: ids, all: all, count: count, learner: learner, onlyReached: reached)
     let (questions, note) = try choice.questions(
-      in: classroom, memory.memory, seed: seed, pacedBy: isPaced ? sessionSeed : nil, language)
+      in: classroom, memory.schedule, seed: seed, pacedBy: isPaced ? sessionSeed : nil, language)
     if printsSheet {
       let sheet = InterviewSheet(questions, course: classroom.course, language: language)
       if json { return Output.write(sheet.tree.json(escapingHTML: false) + "\n") }
@@ -120,11 +120,11 @@ struct InterviewCommand: ParsableCommand {
     let report: InterviewReport? = json ? InterviewReport() : nil
     if let report {
       driver.frontEnd.sink = { _ in }
-      report.take(driver.session)
+      report.update(driver.session)
     }
     driver.afterLine = { session in
-      memory.take(session.reviewScores)
-      report?.take(session)
+      memory.record(session.reviewScores)
+      report?.update(session)
     }
     driver.run(historyName: "interview.history")
   }

@@ -10,7 +10,7 @@ final class InterviewReport {
   private var prompt: Value = .null
 
   /// Prints the results and the prompt that are new since the last call.
-  func take(_ session: any Session) {
+  func update(_ session: any Session) {
     let results: [ScoredItem] = session.items.filter { $0.outcome != .open }
     for result in results.dropFirst(reported) { write(["result": result.tree]) }
     reported = results.count

@@ -94,8 +94,8 @@ struct LearnCommand: ParsableCommand {
         factory: factory, profile: profile, language: language, learner: learner
       ).start("lesson", LoadedCourse.setup(found), seed: seed)
       if let step { try start.begin(at: step, of: found) }
-      report?.inform(&start.surroundings)
-      start.surroundings.mark = pass ?? .lesson
+      report?.inform(&start.settings)
+      start.settings.passMark = pass ?? .lesson
       var opener = TerminalOpener(
         start, factory, profile, command: "learn \(found.id)", progress: progress, record: record)
       opener.keepsLanguage = lang == nil
@@ -160,7 +160,7 @@ struct LearnCommand: ParsableCommand {
   @MainActor private func open(
     _ lesson: Lesson, _ opener: TerminalOpener, isFresh: Bool, isReturning: Bool
   ) throws -> Opened {
-    let settings: SessionSettings = opener.start.surroundings
+    let settings: SessionSettings = opener.start.settings
     if isFresh { return (try opener.restart(), false) }
     guard settings.isInteractive else { return (try opener.begin(), false) }
     Interrupts.install()
@@ -186,7 +186,7 @@ struct LearnCommand: ParsableCommand {
       if opened.isReview { driver.say(FinishedLesson.reviewAdvice) }
     } else if !driver.session.isStudying,
       let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
-        completed: driver.session.surroundings.completed)
+        completed: driver.session.sessionSettings.completed)
     {
       if profile.isInputTerminal {
         driver.say(advice)
@@ -200,7 +200,7 @@ struct LearnCommand: ParsableCommand {
       CLIMessages.message(Text.studyNotice[driver.session.language] + "\n")
     } else if profile.isInputTerminal, !driver.recording.paths.isEmpty, !isAfterExam {
       // Show this after the first page, which could otherwise scroll it out of view.
-      driver.say(Greeting.recorded)
+      driver.say(Greeting.recordingNotice)
     }
     var wasComplete = driver.session.isComplete
     driver.afterLine = { [recording = driver.recording] session in
@@ -208,7 +208,9 @@ struct LearnCommand: ParsableCommand {
         return
       }
       wasComplete = true
-      if let path = recording.paths.last { Output.write(Greeting.handIn(path, session.language)) }
+      if let path = recording.paths.last {
+        Output.write(Greeting.transcriptLocation(path, session.language))
+      }
     }
     _ = driver.run(historyName: "learn.history")
     let session = driver.session

@@ -74,7 +74,7 @@ struct PlayCommand: ParsableCommand {
     } else {
       try stream(transcript, factor)
     }
-    if transcript.isTorn || transcript.start != nil && !transcript.isComplete {
+    if transcript.isTorn || transcript.start != nil && !transcript.hasEndRecord {
       CLIMessages.warn(Text("the transcript ends unexpectedly", "记录在此处意外中断"))
     }
     LiveView.waitBeforeExit()

@@ -30,7 +30,7 @@ struct PreviewCommand: ParsableCommand {
     // The page reports a lesson that cannot be read.
     if let lesson = try? course.lesson(name) {
       var start = SessionStart(kind: "lesson")
-      start.surroundings.isInteractive = true
+      start.settings.isInteractive = true
       try start.begin(at: step ?? "1", of: lesson)
       name += "@" + (start.firstStep ?? "")
     }

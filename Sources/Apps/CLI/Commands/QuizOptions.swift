@@ -44,10 +44,10 @@ struct QuizOptions: ParsableArguments {
     let practice = try imported?.practice ?? factory.classroom().practice(for: "quiz")
     let profile = TerminalProfile.current()
     let isPaced = profile.isInputTerminal && !json
-    let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.chance : 1)
+    let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.randomSeed : 1)
     let planner = SessionPlanner(
       factory: factory, profile: profile, language: language, learner: learner)
-    let memory = MemoryFile(
+    let memory = ReviewFile(
       learner,
       isKept: imported == nil && (profile.isInputTerminal || learner != nil || scope == .due))
     var source: QuestionSource = .everything
@@ -56,7 +56,7 @@ struct QuizOptions: ParsableArguments {
     }
     let chosen: [String] = try planner.questions(
       of: source.questions(of: practice), topics: topics,
-      count: count ?? PracticeDefaults.questionCount, seed: seed, memory.memory,
+      count: count ?? PracticeDefaults.questionCount, seed: seed, memory.schedule,
       onlyDue: scope == .due)
     let note: Text? = source.note(isEmpty: chosen.isEmpty)
     guard !chosen.isEmpty else {
@@ -64,7 +64,7 @@ struct QuizOptions: ParsableArguments {
       let reason: Text =
         practice.questions.isEmpty
         ? Text("This course has no quiz questions.", "此课程没有测验题。")
-        : note ?? nothingDue(next: memory.memory.nextDue(among: ids))
+        : note ?? nothingDue(next: memory.schedule.nextDue(among: ids))
       let text = reason[language] + "\n"
       return json ? Output.message(text) : Output.write(CLIMessages.fitted(text))
     }
@@ -77,19 +77,19 @@ struct QuizOptions: ParsableArguments {
       isPaced && imported == nil ? ProgressFiles(learner: learner) : nil
     let driver = try TerminalOpener(start, factory, profile, progress: progress, record: record)
       .begin().driver
-    if progress != nil, !driver.recording.paths.isEmpty { driver.say(Greeting.recorded) }
+    if progress != nil, !driver.recording.paths.isEmpty { driver.say(Greeting.recordingNotice) }
     let report = json ? QuizReport(seed: seed) : nil
     if let report {
       driver.frontEnd.sink = { _ in }
       report.take(driver.session)
     }
     driver.afterLine = { session in
-      memory.take(session.reviewScores)
+      memory.record(session.reviewScores)
       report?.take(session)
     }
     driver.run(historyName: "quiz.history")
     if progress != nil, !driver.recording.isEmpty, let path = driver.recording.paths.last {
-      Output.write(Greeting.handIn(path, language))
+      Output.write(Greeting.transcriptLocation(path, language))
     }
     if !profile.isInputTerminal || json {
       throw ExitError(status: driver.session.hasPassed ? 0 : 1)
@@ -97,7 +97,7 @@ struct QuizOptions: ParsableArguments {
   }
 
   @MainActor private func nothingDue(next day: Int?) -> Text {
-    guard let days = day.map({ $0 - MemoryFile.today }) else {
+    guard let days = day.map({ $0 - ReviewFile.today }) else {
       return Text(
         "Nothing is due today. Questions come back here after you answer them in kubestep quiz.",
         "今天没有需要复习的题。在 kubestep quiz 中答过的题，到期后会出现在这里。")

@@ -88,13 +88,13 @@ extension StartCommand {
       }
     }
     if let path = recording.paths.last {
-      Output.write(recording.diskFiles.summary(session.surroundings.language))
-      Output.write(Greeting.handIn(path, session.surroundings.language))
+      Output.write(recording.diskFiles.summary(session.sessionSettings.language))
+      Output.write(Greeting.transcriptLocation(path, session.sessionSettings.language))
     }
     return hasPassed
   }
 
   func say(_ text: Text, _ session: any Session) {
-    Output.write(CLIMessages.fitted(text[session.surroundings.language] + "\n"))
+    Output.write(CLIMessages.fitted(text[session.sessionSettings.language] + "\n"))
   }
 }

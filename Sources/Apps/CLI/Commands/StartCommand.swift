@@ -55,7 +55,7 @@ struct StartCommand: ParsableCommand {
       factory: factory, profile: profile,
       language: try Languages.chosen(lang, lessons: factory.folder), learner: learner
     ).assignment(file, path: assignment)
-    try view.start(start.surroundings.language)
+    try view.start(start.settings.language)
     var driver: TerminalDriver = try run(file, start, factory, profile, isFresh: fresh)
     // A lesson's ending offers `open` and `interview`.
     while profile.isInputTerminal, let handover = driver.session.handover {
@@ -113,8 +113,8 @@ struct StartCommand: ParsableCommand {
   /// Adds the quiz's new answers to the review history, because its ending recommends `kubestep
   /// review`.
   @MainActor private func keepForReview(_ driver: TerminalDriver) {
-    let memory = MemoryFile(learner, isKept: true)
+    let memory = ReviewFile(learner, isKept: true)
     let earlier: Int = driver.session.reviewScores.count
-    driver.afterLine = { memory.take(Array($0.reviewScores.dropFirst(earlier))) }
+    driver.afterLine = { memory.record(Array($0.reviewScores.dropFirst(earlier))) }
   }
 }

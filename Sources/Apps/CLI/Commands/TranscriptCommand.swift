@@ -57,7 +57,7 @@ struct TranscriptCommand: ParsableCommand {
       case .text: try destination.write(transcript.plainText)
       case .cast2: try destination.write(transcript.asciicastV2)
       case .html:
-        let language = lang == nil ? transcript.start?.surroundings.language ?? chosen : chosen
+        let language = lang == nil ? transcript.start?.settings.language ?? chosen : chosen
         let arguments = workerArguments + ["--lang=" + language.rawValue]
         try destination.write(
           PageWorker.page(

@@ -105,7 +105,7 @@ struct WebCommand: ParsableCommand {
       throw ExitError(path: socket ?? address, socket == nil ? error.listeningText : error.text)
     }
     CurrentProcess.exitOnSignals()
-    if hosted { HostedLimits.holdMemory() }
+    if hosted { HostedLimits.limitMemory() }
     // Nothing follows the URL on its line, so that a terminal can link it.
     Output.message(localized("kubestep is at \(server.url)\n", "kubestep 的地址：\(server.url)\n"))
     let start: String = server.url + (folder == nil ? "" : "teacher/")

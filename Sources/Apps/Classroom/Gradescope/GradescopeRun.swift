@@ -43,7 +43,7 @@ package struct GradescopeRun {
       grades[index].file = String(grades[index].file.trimmingPrefix(root + "/submission/"))
       grades[index].translate(to: settings.language)
       // Only instructors see the standard output.
-      for remark in grades[index].remarks {
+      for remark in grades[index].flags {
         Output.write(
           "\(grades[index].file): \(remark.code.rawValue): \(remark.message)".inOneLine + "\n")
       }

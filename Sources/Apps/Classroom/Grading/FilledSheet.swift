@@ -47,7 +47,7 @@ package struct FilledSheet {
       exception = record.exception?[language]
       suggestion = row.summary?.suggestion ?? []
       let holds: [GradeFlag] =
-        row.remarks.filter { [.missing, .inProgress, .notGraded].contains($0.code) }
+        row.flags.filter { [.missing, .inProgress, .notGraded].contains($0.code) }
         + record.holds.filter { $0.code != .notGraded }
       flags = holds.map(\.code)
       var reasons: [String] = holds.map { $0.text[language] }

@@ -111,7 +111,7 @@ package final class GradeCollector {
     for file in files {
       try destination.protect(file.path)
       let add = { [self] (result: Grade) in
-        var grade: Grade = file.place(result, mark: passMark ?? self.assignment?.passMark)
+        var grade: Grade = file.annotate(result, mark: passMark ?? self.assignment?.passMark)
         grade.file =
           Disk.realPath(parent).map { file.path.replacing($0, with: parent) } ?? file.path
         if !keepsOutlines { grade.outline = nil }

@@ -17,7 +17,7 @@ import Tree
 /// repeats the job with `"graded"` and `"failure"`, for a page that shows only the terminal.
 package enum GradeWorker {
   package static func run(_ grader: Grader, _ limits: Limits) throws {
-    Limits.holdMemory()
+    Limits.limitMemory()
     let alwaysOutlines: Bool = grader.outlinesSteps
     var grader = grader
     grader.willReplay = { ChildProcess.reply(["draft": $0.workerTree]) }
@@ -27,7 +27,7 @@ package enum GradeWorker {
     let classAssignments = ClassAssignments(course: grader.factory)
     var input = LineBuffer(.standardInput)
     while let line = input.wait(), let job = try? Value(json: line) {
-      limits.holdProcessor()
+      limits.limitCPUTime()
       if let text = job["assignment"]?.string {
         grader.assignment = try AssignmentFile(text, path: "", grader.factory)
       } else if let text = job["transcript"]?.string {
@@ -43,7 +43,7 @@ package enum GradeWorker {
           job["graded"].flatMap(Grade.init) ?? grader.grade(text, file: job["file"]?.string ?? "")
         if let page, grade.status != .unreadable {
           ChildProcess.reply(["graded": grade.workerTree])
-          limits.holdProcessor()
+          limits.limitCPUTime()
           writePage(of: text, to: page, failure: job["failure"]?.string, grader.factory, &grade)
         }
         ChildProcess.reply(["grade": grade.workerTree])

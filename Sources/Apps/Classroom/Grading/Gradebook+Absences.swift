@@ -45,7 +45,7 @@ extension Gradebook {
     if let assignment {
       grade.assignment = assignment.id
       grade.kind = assignment.mode
-      grade.mark = assignment.passMark
+      grade.passMark = assignment.passMark
       if case .lesson(let id) = assignment.work { grade.lesson = id }
     }
     var file = skipped[student.id].map { localized(" (skipped \($0))", "（已跳过 \($0)）") } ?? ""

@@ -88,10 +88,10 @@ package struct Grader {
     grade.time = transcript.lines.last?.record.time ?? 0
     if let minutes = grade.minutes { grade.time = min(grade.time, Int64(minutes) * 60_000) }
     grade.isTorn = transcript.isTorn
-    grade.isEnded = transcript.isComplete
+    grade.isEnded = transcript.hasEndRecord
     grade.history = AttemptHistory(transcript)
     grade.changedAt = transcript.changedAt
-    grade.mark = passMark ?? assignment?.passMark ?? .standard(for: start.kind)
+    grade.passMark = passMark ?? assignment?.passMark ?? .standard(for: start.kind)
     grade.fingerprints = Fingerprints(transcript)
     grade.recorded =
       transcript.format == 1 ? Format1.recordedScore(in: transcript) : Points(transcript.items)
@@ -109,7 +109,7 @@ package struct Grader {
         .importedQuestions, "the questions and their answers came from a file (--import)",
         "题目和答案来自导入的文件（--import）")
     }
-    if !transcript.isComplete {
+    if !transcript.hasEndRecord {
       grade.add(.truncated, "breaks off without an end record", "记录中途中断，没有结束标记")
     }
     return grade
@@ -174,7 +174,7 @@ package struct Grader {
     let isReworded = !grade.content.isEmpty && grade.content != last.edition.digest
     if last.replay.divergence != nil || isReworded || last.edition.revision != nil {
       grade.screen = .different
-    } else if !last.replay.session.surroundings.isHeadless {
+    } else if !last.replay.session.sessionSettings.isHeadless {
       grade.screen = .same
     }
     if grade.changedAt == nil { verify(transcript, unconfirmed ?? last, &grade) }
@@ -210,7 +210,7 @@ package struct Grader {
     } else if transcript.start?.rules.scoresPredictions == true, grade.hasPassed == true {
       // Otherwise, claiming release 0.2.0 would be a way to pass without doing the tasks.
       let current = Points(result.replay.session.items)
-      guard !grade.mark.isReached(by: current.score, of: current.maximum) else { return }
+      guard !grade.passMark.isReached(by: current.score, of: current.maximum) else { return }
       grade.add(
         .unverified,
         "\(scores.english), but only \(current.text) without the points that 0.2.0 gave for predictions",

@@ -12,12 +12,12 @@ import TranscriptFormat
 package enum LessonPage {
   /// Records the lesson and renders its page. It runs in the worker process.
   package static func html(of id: String, lessons: String?, _ limits: Limits) throws -> String {
-    Limits.holdMemory()
-    limits.holdProcessor()
+    Limits.limitMemory()
+    limits.limitCPUTime()
     let factory = SessionFactory(lessons: lessons)
     let recording = try LessonRecording(
       factory.classroom().lesson(id), factory, makesMistakes: false)
-    limits.holdProcessor()
+    limits.limitCPUTime()
     return TranscriptPages.replayed(try Transcript(parsing: recording.text), factory)
   }
 

@@ -25,10 +25,10 @@ package struct Limits {
   }
 
   /// Sets the memory limit; a worker calls this once.
-  package static func holdMemory() { CurrentProcess.limitMemory(bytes: memory) }
+  package static func limitMemory() { CurrentProcess.limitMemory(bytes: memory) }
 
   /// Allows `seconds` more CPU time. A worker calls this for each transcript.
-  package func holdProcessor() { CurrentProcess.limitCPUTime(seconds: seconds) }
+  package func limitCPUTime() { CurrentProcess.limitCPUTime(seconds: seconds) }
 
   /// Tells the teacher how to grade a transcript whose worker ended.
   func retryAdvice(_ termination: Subprocess.Termination) -> GradeFlag {

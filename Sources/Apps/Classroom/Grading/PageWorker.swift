@@ -19,8 +19,8 @@ package enum PageWorker {
   package static func run(lessons: String?, file: String, _ limits: Limits) throws {
     let factory = SessionFactory(lessons: lessons)
     factory.stateFolder = StudentFolder.path(containing: file) ?? Disk.stateFolder
-    Limits.holdMemory()
-    limits.holdProcessor()
+    Limits.limitMemory()
+    limits.limitCPUTime()
     var input = LineBuffer(.standardInput)
     guard let line = input.wait(), let job = try? Value(json: line) else { return }
     let transcript = try Transcript(parsing: job["transcript"]?.string ?? "")

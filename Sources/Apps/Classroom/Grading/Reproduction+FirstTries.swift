@@ -29,9 +29,10 @@ extension Reproduction {
       let isUnaided: Bool =
         item.outcome == .passed && item.attempts <= 1 && item.hints == 0 && !step.sawSolution
       let isRight: Bool =
-        step.kind == .walk ? !step.guesses.values.contains(false) : isUnaided && !step.isSurprise
+        step.kind == .walk
+        ? !step.guesses.values.contains(false) : isUnaided && !step.isWrongPrediction
       let answeredWrongly: Bool =
-        step.isSurprise || step.guesses.values.contains(false)
+        step.isWrongPrediction || step.guesses.values.contains(false)
         || step.kind == .question && (item.attempts > 1 || item.outcome == .failed)
       let recorded: FirstTry.Mistake? =
         wrongAnswers[step.id] ?? failedGoals[step.id].map(FirstTry.Mistake.init(goal:))

@@ -87,7 +87,7 @@ package struct Reproduction {
         examAtDeadline = replay
       }
       let line: String =
-        transcript.lines[index].record.reading ?? transcript.lines[index].record.line
+        transcript.lines[index].record.interpretedAnswer ?? transcript.lines[index].record.line
       let before: any Session = replay.session
       willPlay(index + 1, line)
       if isExam, let items = before.expiredItems(before: transcript.lines[index].record) {
@@ -143,7 +143,7 @@ extension ScoredSession {
   /// because of an extension; otherwise nil.
   fileprivate func expiredItems(before input: LineRecord) -> [ScoredItem]? {
     var exam: Self = self
-    exam.pass(to: input.time)
+    exam.setElapsedTime(to: input.time)
     return exam.isOutOfTime && !input.isFinished ? itemsAtTimeLimit : nil
   }
 }
@@ -169,7 +169,7 @@ extension SessionFactory {
     _ transcript: Transcript, _ part: Transcript.Part, on edition: Edition, isHeadless: Bool
   ) throws -> Replay {
     var start = part.start
-    start.surroundings.isHeadless = isHeadless
+    start.settings.isHeadless = isHeadless
     var session = try session(start, "", on: edition)
     if let route = edition.route(transcript, part) { session.follow(route) }
     return Replay(transcript, part: part, session: session, isSameContent: edition.isExact)

@@ -19,9 +19,9 @@ extension StepOutline {
       // An archived revision has no prose, so the installed lesson supplies the titles.
       addTitles(of: (try? factory.classroom().lesson(start.lesson)) ?? played)
       // `viewedSolutions` leaves out the tasks that are worth no points.
-      let shown: [StepResult] = start.surroundings.withholdsSolutions ? [] : session.stepResults
+      let shown: [StepResult] = start.settings.withholdsSolutions ? [] : session.stepResults
       solutions += shown.filter { $0.kind == .task && $0.sawSolution && $0.possible == 0 }.map(\.id)
-      wrongPredictions += session.stepResults.filter(\.isSurprise).map(\.id)
+      wrongPredictions += session.stepResults.filter(\.isWrongPrediction).map(\.id)
       if !session.isFinished { stoppedAt = session.stepID }
     } else if !session.tasks.isEmpty {
       for task in session.tasks { titles[task.id] = task.title }

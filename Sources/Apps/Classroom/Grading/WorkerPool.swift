@@ -38,7 +38,7 @@ package final class WorkerPool {
       try wait()
     }
     if !workers.contains(where: { $0.job == nil }) { workers.append(try makeWorker()) }
-    workers.first { $0.job == nil }?.give(
+    workers.first { $0.job == nil }?.assign(
       transcript, file: file, window: window, page: page, job: submitted)
     pending[submitted] = (nil, completion)
     submitted += 1
@@ -76,7 +76,7 @@ package final class WorkerPool {
     workers.removeAll { $0 === worker }
     guard let retry, let successor = try? makeWorker() else { return grade }
     workers.append(successor)
-    successor.give(retry, job: job)
+    successor.assign(retry, job: job)
     return nil
   }
 

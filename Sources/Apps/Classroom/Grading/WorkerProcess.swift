@@ -26,16 +26,16 @@ final class WorkerProcess {
     if let assignment { process.send((["assignment": .string(assignment)] as Value).json()) }
   }
 
-  func give(_ transcript: String, file: String, window: StudentWindow?, page: String?, job: Int) {
+  func assign(_ transcript: String, file: String, window: StudentWindow?, page: String?, job: Int) {
     var request: Value = ["file": .string(file), "transcript": .string(transcript)]
     request["due"] = window?.schedule.deadline.map { .int($0.unixSeconds) }
     request["attempts"] = window?.attempts.map { .int(Int64($0)) }
     if let page { request["page"] = .string(page) }
-    give(request, job: job)
+    assign(request, job: job)
     if page != nil { pageRequest = request }
   }
 
-  func give(_ request: Value, job: Int) {
+  func assign(_ request: Value, job: Int) {
     self.job = job
     file = request["file"]?.string ?? ""
     draft = nil

@@ -169,7 +169,7 @@ package final class ClassGrades {
     file: AttemptFile, grade: Grade
   )] {
     student.attempts(at: assignment.file).map { file in
-      var grade: Grade = file.place(result(of: file, assignment), mark: assignment.file.passMark)
+      var grade: Grade = file.annotate(result(of: file, assignment), mark: assignment.file.passMark)
       // Use the student's ID as the file name, so that a copy flag names a classmate instead of a
       // path on the server.
       grade.file = student.learner

@@ -39,7 +39,7 @@ package struct PublishedResults {
       }
       result.history.milestones = attempt.history.milestones.map(total)
       result.history.checkpoint = attempt.history.checkpoint.map(total)
-      result.remarks = attempt.remarks.map {
+      result.flags = attempt.flags.map {
         $0.code == .fullCredit ? $0 : GradeFlag($0.code, .none)
       }
       return key(of: attempt) + result.workerTree.json() + "\n"
@@ -66,7 +66,7 @@ package struct PublishedResults {
     let history: AttemptHistory = attempt.history
     let isFinished: Bool = history.isExam || history.clock.isFinished
     let facts: String =
-      "\(attempt.attemptNumber) \(history.clock.start) \(history.extent) \(isFinished)"
+      "\(attempt.attemptNumber) \(history.clock.start) \(history.workDone) \(isFinished)"
       + fullCredit.map { " " + $0 }.joined()
     return SHA256.hex(of: (attempt.status == .unreadable ? "" : attempt.learner) + "\n" + facts)
       .prefix(24) + " "

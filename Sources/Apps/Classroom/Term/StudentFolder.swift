@@ -47,11 +47,11 @@ package struct AttemptFile {
   }
 
   /// Adds the attempt's number, whether it is superseded, and the pass mark to a replay's result.
-  package func place(_ result: Grade, mark: PassMark?) -> Grade {
+  package func annotate(_ result: Grade, mark: PassMark?) -> Grade {
     var grade: Grade = result
     grade.attemptNumber = number
     grade.isSuperseded = isSuperseded
-    grade.mark = mark ?? grade.mark
+    grade.passMark = mark ?? grade.passMark
     return grade
   }
 }

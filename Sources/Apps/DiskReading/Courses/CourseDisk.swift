@@ -12,7 +12,7 @@ package enum CourseDisk {
   /// The most recently opened zips, the latest last.
   private static let cache = Mutex<[Cached]>([])
 
-  private static let credentialStores = StoreIndex(in: [Disk.homeFolder])
+  private static let credentialStores = CredentialStoreIndex(in: [Disk.homeFolder])
 
   /// The zip file that a path names or passes through; nil if there is none.
   package static func zipPath(of path: String) -> String? {

@@ -104,7 +104,7 @@ package final class LoadedCourse {
     var walkthrough = Walkthrough(
       lesson, course: course, glossary: glossary, seed: seed, surroundings,
       dryRunVerdict: verdict?.text)
-    if !earlier.isEmpty { walkthrough.goOn(after: earlier) }
+    if !earlier.isEmpty { walkthrough.resume(after: earlier) }
     return walkthrough
   }
 

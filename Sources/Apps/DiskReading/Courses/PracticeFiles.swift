@@ -16,5 +16,5 @@ package enum PracticeFiles {
   }
 
   /// A random seed for when the user gives none. It is short, so that it is easy to type again.
-  package static var chance: UInt64 { UInt64.random(in: 1...999_999) }
+  package static var randomSeed: UInt64 { UInt64.random(in: 1...999_999) }
 }

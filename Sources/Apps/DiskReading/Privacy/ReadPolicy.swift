@@ -102,7 +102,7 @@ package struct ReadPolicy {
 
   /// Reads a file of questions, in the form that a transcript stores.
   package static func questions(at path: String, _ language: Language) throws -> Admitted<String> {
-    Admitted(Practice.text(of: try Exchange.read(path, language)), paths: [path])
+    Admitted(Practice.text(of: try QuestionExchange.read(path, language)), paths: [path])
   }
 }
 

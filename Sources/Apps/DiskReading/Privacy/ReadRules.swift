@@ -42,7 +42,7 @@ package struct ReadRules {
   /// The bytes that `grep -r` may still search in this line.
   private var searchBudget: Int = searchLimit
   /// Rebuilt on first use in each line, because the learner may have logged in to a service since.
-  private var stores: StoreIndex?
+  private var stores: CredentialStoreIndex?
   /// The resolved paths of the files that were read.
   private var readPaths: Set<String> = []
   /// The files that `save` wrote, by resolved path. They came from the simulation, so they hold no
@@ -290,7 +290,7 @@ package struct ReadRules {
     }
     guard grants.isEmpty else { return nil }
     if walks.isFoundInSimulatedFolder(path) { return .simulated }
-    let index: StoreIndex = stores ?? StoreIndex(in: [home, start])
+    let index: CredentialStoreIndex = stores ?? CredentialStoreIndex(in: [home, start])
     stores = index
     if Credentials.isPersonal(path: path) || Credentials.isPersonal(path: real)
       || index.contains(real)

@@ -119,7 +119,7 @@ extension ProgressReport {
   }
 
   private var review: [Value] {
-    let due = Set(MemoryFile(learner, isKept: true).memory.due(on: MemoryFile.today)).subtracting(
+    let due = Set(ReviewFile(learner, isKept: true).schedule.due(on: ReviewFile.today)).subtracting(
       closed.questions)
     let bank: Practice? = due.isEmpty ? nil : try? classroom.practice(for: "quiz")
     let count: Int = bank?.questions.count { due.contains($0.id) } ?? 0

@@ -6,12 +6,14 @@ import Typography
 
 extension ProgressReport {
   /// The track's lessons, or all of them in a course without a track.
-  var path: [CourseItem] { track.lessons.isEmpty ? course.present : track.lessons }
-  var doneCount: Int { path.count { overview.completed.contains($0.id) } }
+  var trackLessons: [CourseItem] { track.lessons.isEmpty ? course.present : track.lessons }
+  var doneCount: Int { trackLessons.count { overview.completed.contains($0.id) } }
 
   var headline: String {
     (track.lessons.isEmpty ? course.title : track.title)[language]
-      + tr(": \(doneCount) of \(path.count) lessons done", "：已完成 \(doneCount)/\(path.count) 课")
+      + tr(
+        ": \(doneCount) of \(trackLessons.count) lessons done",
+        "：已完成 \(doneCount)/\(trackLessons.count) 课")
   }
 
   /// Returns the IDs of the lesson rows in this state, each with its current part if it has

@@ -25,7 +25,7 @@ extension ReachedSteps {
       guard lessons.contains(lesson) else { continue }
       opened.insert(lesson)
       attempts += files.attempts(name, language, isBrief: true)
-      guard let earlier = files.before(name) else { continue }
+      guard let earlier = files.legacyProgress(name) else { continue }
       add(earlier.items, of: lesson, isComplete: earlier.isComplete)
     }
     for attempt in attempts {

@@ -35,7 +35,7 @@ package struct ExamScreen {
     return nil
   }
 
-  private var isWithheld: Bool { session.surroundings.withholdsSolutions }
+  private var isWithheld: Bool { session.sessionSettings.withholdsSolutions }
   private func line(_ command: String) -> String { ([command] + options).joined(separator: " ") }
 
   /// - Parameter number: the exam's number for `--result`; nil to print every task's details first.

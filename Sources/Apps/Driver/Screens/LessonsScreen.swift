@@ -37,8 +37,9 @@ package struct LessonsScreen {
     screen.line(report.trackHeading(screen))
     let room: Int = screen.room - footer.count
     let reserved: Int = others.isEmpty ? 0 : 1 + screen.gridHeight(others.count)
-    let minimumRows: Int = min(screen.gridHeight(report.path.count), room - min(2, reserved))
-    screen.add(rows(report.path, limit: max(minimumRows, room - reserved), screen))
+    let minimumRows: Int = min(
+      screen.gridHeight(report.trackLessons.count), room - min(2, reserved))
+    screen.add(rows(report.trackLessons, limit: max(minimumRows, room - reserved), screen))
     if !others.isEmpty {
       screen.blank()
       screen.line([Span(.emphasis, report.track.titleOfOthers[screen.language])])

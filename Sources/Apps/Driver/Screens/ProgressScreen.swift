@@ -193,6 +193,6 @@ package struct ProgressScreen {
 
 extension ProgressReport {
   func trackHeading(_ screen: Screen) -> Screen.Row {
-    [Span(.emphasis, headline)] + screen.bar(doneCount, of: path.count)
+    [Span(.emphasis, headline)] + screen.bar(doneCount, of: trackLessons.count)
   }
 }

@@ -14,14 +14,15 @@ extension AssignmentDraft {
     let title: Value? = value["title"]
     let topics: Value? = work?["topics"]
     var fields: Value = [
-      "mode": .string(mode), "count": Self.word(work?[mode == "quiz" ? "count" : "tasks"]),
+      "mode": .string(mode), "count": Self.formText(work?[mode == "quiz" ? "count" : "tasks"]),
       "docs": value["docs"] == true ? "open" : "closed",
-      "minutes": Self.word(work?["minutes"]),
-      "topics": .array((topics?.array ?? [topics].compactMap(\.self)).map(Self.word)),
-      "title": Self.word(title?[language.rawValue] ?? title?["en"] ?? title?["zh-Hans"] ?? title),
+      "minutes": Self.formText(work?["minutes"]),
+      "topics": .array((topics?.array ?? [topics].compactMap(\.self)).map(Self.formText)),
+      "title": Self.formText(
+        title?[language.rawValue] ?? title?["en"] ?? title?["zh-Hans"] ?? title),
     ]
     for name in ["id", "lesson", "pass", "attempts", "latePenalty"] + Self.times {
-      fields[name] = Self.word(value[name])
+      fields[name] = Self.formText(value[name])
     }
     return fields
   }
@@ -34,13 +35,13 @@ extension AssignmentDraft {
     var changes: [String: String] = [:]
     for (name, before) in (old.object ?? Fields()).map({ ($0.key, $0.value) }) {
       guard let submitted = form[name], submitted != before else { continue }
-      var text: String = Self.word(submitted).string?.inOneLine.trimmed ?? ""
+      var text: String = Self.formText(submitted).string?.inOneLine.trimmed ?? ""
       if Self.times.contains(name) {
         text =
           Deadline(text, isStart: name == "opens" || name == "solutions", zone: zone)?.text ?? text
       }
       let after: Value =
-        name == "topics" ? .array((submitted.array ?? []).map(Self.word)) : .string(text)
+        name == "topics" ? .array((submitted.array ?? []).map(Self.formText)) : .string(text)
       if after != before {
         new[name] = after
         changes[name] = after.json(escapingHTML: false)
@@ -77,7 +78,7 @@ extension AssignmentDraft {
   }
 
   /// A scalar as the string that a form field shows; "" for any other value.
-  static func word(_ value: Value?) -> Value {
+  static func formText(_ value: Value?) -> Value {
     switch value {
     case .string(let text)?, .decimal(let text)?: .string(text)
     case .int?, .bool?: .string(value?.json() ?? "")

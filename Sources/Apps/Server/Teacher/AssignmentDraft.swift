@@ -20,7 +20,7 @@ struct AssignmentDraft {
       .map(String.init)
     if lines.last != "" { lines.append("") }
     // The field occupies the lines `first..<end`, not counting trailing comments and blank lines.
-    let start = { (name: String) in (document?.place(of: name)?.line ?? 1) - 1 }
+    let start = { (name: String) in (document?.position(of: name)?.line ?? 1) - 1 }
     let first: Int = old == nil ? lines.count - 1 : start(name)
     var end: Int = value.object?.names.map(start).filter { $0 > first }.min() ?? lines.count - 1
     while end > first + 1, lines[end - 1].trimmed.first ?? "#" == "#" { end -= 1 }

@@ -81,7 +81,7 @@ struct ClassOverview {
     grade.kind = file.mode
     grade.assignment = file.id
     grade.items = attempt.items
-    grade.mark = file.passMark
+    grade.passMark = file.passMark
     grade.isCompleted = attempt.transcript.isFinished
     grade.lines = attempt.transcript.lines.count
     grade.time = attempt.transcript.lines.last?.record.time ?? 0

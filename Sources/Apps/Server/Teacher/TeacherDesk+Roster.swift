@@ -47,7 +47,7 @@ extension TeacherDesk {
     do { return try ClassRoster(bytes: bytes, path: ClassRoster.fileName) } catch let error
       as ExitError
     {
-      let line: Text = error.place.line.map { Text("Line \($0): ", "第 \($0) 行：") } ?? .none
+      let line: Text = error.location.line.map { Text("Line \($0): ", "第 \($0) 行：") } ?? .none
       let text: Text = error.text ?? .none
       throw Refusal(nil, line.english + text.english, line.chinese + text.chinese)
     }

@@ -106,7 +106,7 @@ extension TeacherDesk {
     var after = Text("removed", "已移除")
     if let values = request.fields["values"], !values.isNull {
       for name in Accommodation.fields where values[name] != nil {
-        let text: String = AssignmentDraft.word(values[name]).string?.inOneLine.trimmed ?? ""
+        let text: String = AssignmentDraft.formText(values[name]).string?.inOneLine.trimmed ?? ""
         let value: Value =
           Int64(text.narrowed).map(Value.int) ?? .string(Deadline(text, zone: zone)?.text ?? text)
         entries[index][name] = text.isEmpty ? Value?.none : value
@@ -133,7 +133,7 @@ extension TeacherDesk {
     return zip(entries.indices, file.accommodations).map { index, accommodation in
       var values: Value = .emptyObject
       for name in Accommodation.fields where entries[index][name]?.isNull == false {
-        let text: String = AssignmentDraft.word(entries[index][name]).string ?? ""
+        let text: String = AssignmentDraft.formText(entries[index][name]).string ?? ""
         values[name] = .string(Deadline(text, zone: zone).map(zone.pickerText) ?? text)
       }
       return [
@@ -206,7 +206,7 @@ extension TeacherDesk {
     ]
     return Text(
       joining: labels.compactMap { field, label in
-        entry[field].flatMap { AssignmentDraft.word($0).string }.map {
+        entry[field].flatMap { AssignmentDraft.formText($0).string }.map {
           Text("\(label.english) \($0)", "\(label.chinese) \($0)")
         }
       })

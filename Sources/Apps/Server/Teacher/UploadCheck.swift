@@ -24,13 +24,14 @@ package struct UploadCheck {
   /// The worker's side, before it runs the checks.
   package static func begin(zip path: String) throws {
     CurrentProcess.limitMemory(bytes: memory)
-    limits.holdProcessor()
+    limits.limitCPUTime()
     do {
       let loaded = try LoadedCourse(path)
       let ids: [String] = try loaded.course.present.map { try loaded.lesson($0.id).id }
       ChildProcess.reply(["lessons": .array(ids.map(Value.string))])
     } catch let error as ExitError {
-      let place: String = (error.place.path ?? path) + (error.place.line.map { ":\($0)" } ?? "")
+      let place: String =
+        (error.location.path ?? path) + (error.location.line.map { ":\($0)" } ?? "")
       let text: Text = error.text ?? .none
       ChildProcess.reply([
         "problem": [.string("\(place): \(text.english)"), .string("\(place)：\(text.chinese)")]

@@ -161,7 +161,7 @@ package final class Player {
     guard let cursor else { return .quit }
     var console: Console = cursor.replay.session.console
     console.settings.hidesCauses = false
-    console.surroundings = SessionSettings(profile, CLIMessages.language)
+    console.sessionSettings = SessionSettings(profile, CLIMessages.language)
     let prompt: TerminalDriver = driver ?? makeDriver(console, cursor)
     if driver == nil, profile.isOutputTerminal { screen.showStatus(at: position, cursor.replay) }
     driver = prompt

@@ -65,7 +65,7 @@ struct PlayerScreen {
   /// between one and two seconds, which slows down a scripted run and skips long thinking.
   func delay(after position: Int) -> Int64 {
     transcript.lines.dropFirst(position).first.map {
-      min(max($0.record.time - $0.record.asked, 1_000), 2_000)
+      min(max($0.record.time - $0.record.promptTime, 1_000), 2_000)
     } ?? 0
   }
 

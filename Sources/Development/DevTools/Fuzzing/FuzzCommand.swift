@@ -49,7 +49,7 @@ struct FuzzCommand: ParsableCommand {
     guard findings == 0 else { throw ExitError(status: 1) }
   }
 
-  private func kind(_ name: String) throws -> FuzzKind? {
+  private func kind(_ name: String) throws -> FuzzTarget? {
     switch name {
     case "readers": return .readers(seed: seed)
     case "lines":
@@ -71,7 +71,7 @@ struct FuzzCommand: ParsableCommand {
   private func work(_ name: String) throws {
     guard let kind = try kind(name) else { throw ExitError(status: 2) }
     // Exceeding the memory limit crashes the worker, which counts as a finding.
-    Limits.holdMemory()
+    Limits.limitMemory()
     for number in first..<max(first, runs) {
       Output.write("+\(number)\n")
       if let problem = kind.attempt(kind.input(number)) { Output.write("!\(problem)\n") }

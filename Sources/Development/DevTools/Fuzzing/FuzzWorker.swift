@@ -6,7 +6,7 @@ import Platform
 ///
 /// The child writes `+NUMBER` before each input, `!PROBLEM` for each finding, and `=` at the end.
 struct FuzzWorker {
-  enum News {
+  enum Message {
     case begins(Int)
     case finding(String)
     case done
@@ -23,7 +23,7 @@ struct FuzzWorker {
   }
 
   /// Waits for the next message, with a timeout in milliseconds.
-  func next(within limit: Int32) -> News {
+  func next(within limit: Int32) -> Message {
     while true {
       while let line = process.nextLine() {
         switch line.first {

@@ -80,7 +80,7 @@ struct IntegrityCommand: ParsableCommand {
         continue
       }
       // A change that the file itself reveals needs no replay.
-      if transcript.changedAt != nil || !transcript.isComplete {
+      if transcript.changedAt != nil || !transcript.hasEndRecord {
         reported += 1
         continue
       }

@@ -110,7 +110,7 @@ extension AnswerReader {
     case .word: word(in: phrase).map { [$0] }
     case .list: names(in: phrase)
     case .choices: selection(in: phrase)
-    case .order: row(in: phrase).flatMap { $0.count == letters.count ? $0 : nil }
+    case .order: orderedLetters(in: phrase).flatMap { $0.count == letters.count ? $0 : nil }
     case .match: pairs(in: phrase)
     }
   }

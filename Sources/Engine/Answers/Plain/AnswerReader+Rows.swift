@@ -12,7 +12,7 @@ extension AnswerReader {
       if Vocabulary.everything.contains(core.words) { return letters }
       for prefix in [["all", "but"], ["all", "except"], ["除", "了"]]
       where core.words.starts(with: prefix) {
-        guard let excluded = row(in: Phrase(tokens: core.words.dropFirst(2))),
+        guard let excluded = orderedLetters(in: Phrase(tokens: core.words.dropFirst(2))),
           excluded.count < letters.count
         else { return nil }
         return letters.filter { !excluded.contains($0) }
@@ -20,12 +20,12 @@ extension AnswerReader {
     }
     // `a-c` is ambiguous: it can mean two letters or three.
     guard !phrase.words.contains(where: { $0.count == 3 && $0.contains("-") }) else { return nil }
-    return row(in: phrase)?.sorted { $0.precedes($1) }
+    return orderedLetters(in: phrase)?.sorted { $0.precedes($1) }
   }
 
   /// Reads distinct letters in the order in which they were typed: `a, c`, `ac`, `a -> c`,
   /// `先 a 再 c`.
-  func row(in phrase: Phrase) -> [String]? {
+  func orderedLetters(in phrase: Phrase) -> [String]? {
     guard let found = symbols(in: phrase)?.joined().map(String.init), !found.isEmpty,
       found.allSatisfy(letters.contains), Set(found).count == found.count
     else { return nil }

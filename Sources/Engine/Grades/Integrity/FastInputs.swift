@@ -70,7 +70,7 @@ package struct FastInputs: Sendable {
       let last: Int = items.count - 1
       items[last].inputs += 1
       items[last].characters += wasNavigation || trivialInputs.contains(text) ? 0 : text.count
-      items[last].milliseconds += min(record.time - record.asked, 1_000)
+      items[last].milliseconds += min(record.time - record.promptTime, 1_000)
       previous = record
     }
     return items

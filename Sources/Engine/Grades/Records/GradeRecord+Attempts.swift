@@ -56,9 +56,9 @@ extension GradeRecord {
   /// attempt does not count.
   var copiedAttempt: GradeFlag? {
     let isCopy = { (flag: GradeFlag) in flag.code == .duplicate || flag.code == .similar }
-    guard attempt?.grade.remarks.contains(where: isCopy) == false else { return nil }
+    guard attempt?.grade.flags.contains(where: isCopy) == false else { return nil }
     for (index, other) in work.attempts.enumerated() {
-      guard let flag = other.remarks.first(where: isCopy) else { continue }
+      guard let flag = other.flags.first(where: isCopy) else { continue }
       return GradeFlag(
         flag.code,
         Text(

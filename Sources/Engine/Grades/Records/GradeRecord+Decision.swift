@@ -26,8 +26,8 @@ extension GradeRecord {
   }
 
   private static func digest(of attempts: ArraySlice<Grade>) -> String {
-    let extents: [String] = attempts.map(\.history).filter { $0.extent > 0 }
-      .map { "\($0.clock.start) \($0.extent)" }
+    let extents: [String] = attempts.map(\.history).filter { $0.workDone > 0 }
+      .map { "\($0.clock.start) \($0.workDone)" }
     return String(SHA256.hex(of: extents.joined(separator: "\n")).prefix(8))
   }
 

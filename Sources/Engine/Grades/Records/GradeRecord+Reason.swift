@@ -92,7 +92,7 @@ extension GradeRecord {
     if attempt.points != attempt.grade.points {
       parts.append(Text("that is the score before the exam was extended", "这是考试延时之前的得分"))
     }
-    parts += attempt.grade.remarks.filter { $0.code == .fullCredit }.map(\.text)
+    parts += attempt.grade.flags.filter { $0.code == .fullCredit }.map(\.text)
     if !attempt.grade.isCompleted { parts.append(Text("it was not finished", "作答未完成")) }
     if attempt.isLate {
       parts.append(lateness(of: attempt))

@@ -132,7 +132,7 @@ extension GradeRecord {
         + (isBest ? "取成绩最好的第 \(counted + 1) 次" : "取第 \(counted + 1) 次；更高的得分未计入"))
     guard holds.contains(where: { $0.code == .betterAttempt }), !isDecided,
       let other = work.attempts.first(where: \.isUngraded),
-      let advice = other.remarks.first(where: { $0.code == .notGraded })
+      let advice = other.flags.first(where: { $0.code == .notGraded })
     else { return }
     row.leaveUngraded(other.file + ": " + (other.problem ?? ""), retry: advice)
   }
@@ -150,7 +150,7 @@ extension GradeRecord {
     guard row.kind == "exam" else { return }
     // The replay ended the exam to find its score so far.
     row.isCompleted = false
-    row.remarks.removeAll { $0.code == .unfinished }
+    row.flags.removeAll { $0.code == .unfinished }
     row.add(.unfinished, "not submitted yet", "尚未交卷")
     for index in row.items.indices where row.items[index].outcome != .passed {
       row.items[index].outcome = .open

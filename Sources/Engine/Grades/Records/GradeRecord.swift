@@ -95,7 +95,7 @@ package struct GradeRecord: Sendable {
     let late: GradeFlag? = attempt?.lateFlag(best: atDeadline)
     let comparisons: [GradeFlag?] = [betterAttempt, surplusAttempts, copiedAttempt, formerWork]
     findings = uploadFlags + ([outdated, late] + comparisons).compactMap(\.self)
-    holds = (findings + (attempt?.grade.remarks ?? [])).filter { isHolding($0.code) }
+    holds = (findings + (attempt?.grade.flags ?? [])).filter { isHolding($0.code) }
     state = currentState
   }
 

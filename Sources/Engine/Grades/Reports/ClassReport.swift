@@ -29,9 +29,9 @@ package struct ClassReport: Sendable {
       "passed": grade.hasPassed.map(Value.bool) ?? .null, "credited": .bool(grade.isCredited),
       "counted": .bool(grade.status != .modified && !grade.has(.solve)),
       "score": isReplayed ? grade.points.score.pointsTree : .null,
-      "maximum": grade.points.maximum.pointsTree, "passMark": .int(Int64(grade.mark.percent)),
+      "maximum": grade.points.maximum.pointsTree, "passMark": .int(Int64(grade.passMark.percent)),
       "seconds": grade.lines == 0 ? .null : .int(grade.time / 1_000),
-      "flags": .array(grade.remarks.map { .string($0.code.rawValue) }),
+      "flags": .array(grade.flags.map { .string($0.code.rawValue) }),
       "remarks": .array((grade.messages + notes.compactMap(\.self)).map(text)),
       "replay": grade.page.map(Value.string) ?? .null, "group": .null, "cells": [],
     ]

@@ -32,7 +32,7 @@ extension Grade {
   /// One row, or with `isDetailed` one for each question, prediction and task.
   func rows(isDetailed: Bool) -> [[String]] {
     var seen: Set<GradeFlag.Code> = []
-    let codes = remarks.map(\.code).filter { seen.insert($0).inserted }.map(\.rawValue)
+    let codes = flags.map(\.code).filter { seen.insert($0).inserted }.map(\.rawValue)
     let score: String = replayedPoints?.score.points ?? ""
     let maximum: String = replayedPoints?.maximum.points ?? ""
     let row: [String] = [

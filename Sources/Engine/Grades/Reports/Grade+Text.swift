@@ -56,7 +56,7 @@ extension Grade {
   }
 
   /// The problem, if any, and the message of each flag.
-  var messages: [String] { [problem].compactMap { $0 } + remarks.map(\.message) }
+  var messages: [String] { [problem].compactMap { $0 } + flags.map(\.message) }
 
   package var verdict: Text {
     if isUngraded { return Text("verdict: not graded", "结论：未评分") }
@@ -70,10 +70,11 @@ extension Grade {
         : Text("verified; a self-assessment has no score", "已验证；自评不计分")
     }
     let result = hasPassed ? Text("passed", "通过") : Text("not passed", "未通过")
-    let needed = Points(score: mark.needed(of: points.maximum), maximum: points.maximum).text
+    let needed = Points(score: passMark.needed(of: points.maximum), maximum: points.maximum).text
     let reason =
       isCredited && points.maximum > 0
-      ? Text("; pass mark \(needed) (\(mark.percent)%)", "；及格线 \(needed)（\(mark.percent)%）") : .none
+      ? Text("; pass mark \(needed) (\(passMark.percent)%)", "；及格线 \(needed)（\(passMark.percent)%）")
+      : .none
     return Text(
       "verdict: \(result.english); \(status.label.english)\(reason.english)",
       "结论：\(result.chinese)；\(status.label.chinese)\(reason.chinese)")

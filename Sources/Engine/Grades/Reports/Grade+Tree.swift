@@ -21,7 +21,7 @@ extension Grade {
       "status": .string(status.rawValue), "exitCode": .int(Int64(exitStatus)),
       "lines": number(lines), "seconds": Int(clamping: time).pointsTree,
       "torn": .bool(isTorn), "ended": .bool(isEnded), "signed": false,
-      "completed": .bool(isCompleted), "passMark": number(mark.percent),
+      "completed": .bool(isCompleted), "passMark": number(passMark.percent),
       "score": points.score.pointsTree, "maximum": points.maximum.pointsTree,
       "changedAt": number(changedAt), "minutes": number(minutes), "divergence": .null,
       "screen": .string(screen.rawValue), "steps": .array(items.map(\.tree)),
@@ -55,7 +55,7 @@ extension Grade {
       "recording": .string(fingerprints.recording), "mistakes": .string(fingerprints.mistakes),
     ]
     tree["remarks"] = .array(
-      remarks.map { ["code": .string($0.code.rawValue), "message": .string($0.message)] })
+      flags.map { ["code": .string($0.code.rawValue), "message": .string($0.message)] })
     if !questions.isEmpty { tree["questions"] = .array(questions.map(\.tree)) }
     if !help.isEmpty { tree["help"] = .array(help.map(\.tree)) }
     if let outline { tree["outline"] = outline.tree }
@@ -77,7 +77,7 @@ extension Grade {
     tree["inputs"] = inputs.tree
     tree["history"] = history.tree
     tree["remarks"] = .array(
-      remarks.map {
+      flags.map {
         [
           "code": .string($0.code.rawValue), "message": .string($0.text.english),
           "chinese": .string($0.text.chinese),
@@ -108,7 +108,7 @@ extension Grade {
     summary = tree["grade"].flatMap(GradeSummary.init)
     history = AttemptHistory(tree["history"] ?? .null)
     changedAt = number(tree["changedAt"])
-    mark = PassMark(percent: number(tree["passMark"]) ?? 0)
+    passMark = PassMark(percent: number(tree["passMark"]) ?? 0)
     items = (tree["steps"]?.array ?? []).compactMap(ScoredItem.init)
     outline = tree["outline"].map(StepOutline.init)
     page = tree["page"]?.string
@@ -117,7 +117,7 @@ extension Grade {
     isTorn = tree["torn"] == true
     isEnded = tree["ended"] == true
     screen = Screen(rawValue: text(tree["screen"])) ?? .notCompared
-    remarks = (tree["remarks"]?.array ?? []).compactMap { remark in
+    flags = (tree["remarks"]?.array ?? []).compactMap { remark in
       let message = Text(text(remark["message"]), text(remark["chinese"] ?? remark["message"]))
       return GradeFlag.Code(rawValue: text(remark["code"])).map { GradeFlag($0, message) }
     }

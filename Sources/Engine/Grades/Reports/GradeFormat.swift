@@ -50,7 +50,7 @@ package struct GradeReport: Sendable {
     let separator = count == 0 ? "\n" : ",\n"
     count += 1
     if grade.isUngraded { ungraded += 1 } else { statuses[grade.status, default: 0] += 1 }
-    for code in Set(grade.remarks.map(\.code)) { flags[code, default: 0] += 1 }
+    for code in Set(grade.flags.map(\.code)) { flags[code, default: 0] += 1 }
     if grade.hasPassed == true { passed += 1 }
     switch format {
     case .text: return grade.text(in: language, isDetailed: isDetailed)

@@ -59,10 +59,10 @@ package struct GradescopeResults: Sendable {
   mutating func entry(_ grade: Grade) -> String {
     if best.map({ rank(of: $0) < rank(of: grade) }) ?? true { best = grade }
     if grade.isOpenOnServer { hasUngraded = true }
-    remarks += grade.remarks.map { .string($0.message) }
+    remarks += grade.flags.map { .string($0.message) }
     let isRejected: Bool = Self.privateFlags.contains(where: grade.has)
     let isOwn: Bool = !grade.has(.wrongLearner) && !grade.has(.notOnRoster)
-    let reasons: [String] = grade.remarks.filter { isOwn && Self.studentFlags.contains($0.code) }
+    let reasons: [String] = grade.flags.filter { isOwn && Self.studentFlags.contains($0.code) }
       .map(\.message)
     let verdict: [String] =
       isRejected
@@ -102,7 +102,7 @@ package struct GradescopeResults: Sendable {
     let extra: Value = [
       "percent": best?.points.percent?.pointsTree ?? .null,
       "credit": best?.credit?.pointsTree ?? .null,
-      "flags": .array((best?.remarks ?? []).map { .string($0.code.rawValue) }),
+      "flags": .array((best?.flags ?? []).map { .string($0.code.rawValue) }),
       "remarks": .array(remarks),
     ]
     let earned: Int = best.map(score) ?? 0

@@ -16,7 +16,7 @@ package struct PathDiagnosis {
     at now: Instant
   ) -> MissingPiece? {
     var copy: Fabric = fabric
-    copy.wake(source)
+    copy.materialize(source)
     for space in copy.spaces { _ = copy.apply(.flushNeighbours(nil), in: space.id) }
     var lab = Lab(copy, at: now)
     lab.isRecording = true
@@ -118,7 +118,7 @@ package struct PathDiagnosis {
   /// addresses, so the fault is on the machine that sent the packet there.
   private func faultBeforeGateway(to destination: IPv4Address, isReply: Bool) -> MissingPiece? {
     let responder: NamespaceID? = owner(of: target)?.namespace
-    if isReply, fabric[source].ownName != nil, responder.flatMap({ fabric[$0].ownName }) == nil,
+    if isReply, fabric[source].netnsName != nil, responder.flatMap({ fabric[$0].netnsName }) == nil,
       responder != root(of: source)
     {
       return .noNAT(root(of: source), source: destination)
@@ -216,7 +216,7 @@ package struct PathDiagnosis {
     // A gateway address usually belongs on the machine, and any other address in a named namespace.
     let isGateway: Bool = fabric[start.namespace].routes.contains { $0.gateway == address }
     let likely: InterfaceID? = unnumbered.first {
-      (fabric[$0.namespace].ownName == nil) == isGateway
+      (fabric[$0.namespace].netnsName == nil) == isGateway
     }
     guard holder == nil, let interface = likely ?? unnumbered.first else {
       return .noNeighbor(address, behind: start)

@@ -13,9 +13,9 @@ package struct Capture: Sendable {
 
   /// Adds a frame, unless it is on a loopback device.
   package mutating func add(_ frame: FrameObservation, comment: String? = nil) {
-    guard !frame.place.hasSuffix("/lo") else { return }
+    guard !frame.interfaceLabel.hasSuffix("/lo") else { return }
     file.add(
-      frame.bytes, on: frame.place, frame.link == .raw ? .rawIP : .ethernet,
+      frame.bytes, on: frame.interfaceLabel, frame.link == .raw ? .rawIP : .ethernet,
       frame.direction == .incoming ? .incoming : .outgoing,
       microseconds: Instant.epochUnixSeconds * 1_000_000 + frame.at.microseconds,
       comment: comment ?? frame.comment)

@@ -91,7 +91,7 @@ package struct Device: Sendable {
   /// The number of users that have put the device into promiscuous mode.
   package var promiscuity = 0
   /// The transmit queue length (`qlen`).
-  package var noQueueLength = 1000
+  package var transmitQueueLength = 1000
   /// A bridge's or a VXLAN device's forwarding database.
   package var forwarding = OrderedTable<MACAddress, ForwardingEntry>()
 

@@ -15,7 +15,7 @@ extension Fabric {
       let isLocalTarget = self[here].localDevice(arp.targetIP) != nil
       if isLocalTarget {
         if arp.senderIP != .any { learnNeighbour(arp, interface, state: .stale, creates: true) }
-        note(.sent(.arpReply(address: arp.targetIP)))
+        recordHop(.sent(.arpReply(address: arp.targetIP)))
         return arpReply(to: arp, interface, device, lineage: packet.lineage)
       }
       if answersByProxy(arp, device, here) {
@@ -28,7 +28,7 @@ extension Fabric {
     learnNeighbour(
       arp, interface, state: isUnicastReply ? .reachable : .stale,
       creates: device.settings.arpAccept)
-    trail = []
+    pendingHops = []
   }
 
   /// True if proxy ARP applies: the device has it enabled, and the target is routed via another
@@ -82,7 +82,7 @@ extension Fabric {
     }
     var entry = self[here].neighbours[position]
     guard entry.state != .permanent, entry.state != .noarp else { return }
-    settle(&entry)
+    expireIfStale(&entry)
     let isRecent = now.microseconds - entry.updated.microseconds < NeighbourTiming.lockTime
     if entry.isUsable, entry.mac != arp.senderMAC, isRecent { return }
     // A request with the known address must not downgrade a usable entry to STALE.
@@ -100,7 +100,7 @@ extension Fabric {
     entry.waiting = []
     self[here].neighbours[position] = entry
     for packet in waiting {
-      trail = packet.decisions
+      pendingHops = packet.decisions
       sendResolved(packet, interface, address: arp.senderIP)
     }
   }

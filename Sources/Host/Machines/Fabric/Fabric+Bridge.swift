@@ -57,23 +57,23 @@ extension Fabric {
   ) {
     let target = packet.bytes.mac(at: 0)
     if target.isMulticast {
-      let savedTrail = trail
-      note(.sent(.bridgeBroadcast))
+      let savedTrail = pendingHops
+      recordHop(.sent(.bridgeBroadcast))
       bridgeUp(packet, bridge, here)
-      trail = savedTrail
+      pendingHops = savedTrail
       return flood(packet, from: port, bridge: bridge, here)
     }
     if self[InterfaceID(here, bridge)]?.promiscuity ?? 0 > 0 { bridgePeek(packet, bridge, here) }
     switch forwardingEntry(target, bridge: bridge, here)?.target {
     case .local:
-      note(.toBridge(self[here].deviceName(bridge)))
+      recordHop(.toBridge(self[here].deviceName(bridge)))
       if self[InterfaceID(here, bridge)]?.promiscuity ?? 0 == 0 {
         bridgeUp(packet, bridge, here)
       } else {
         input(withBridgeIngress(packet, bridge), InterfaceID(here, bridge))
       }
     case .port(let out):
-      note(.forwarding(target, port: self[here].deviceName(out)))
+      recordHop(.forwarding(target, port: self[here].deviceName(out)))
       bridgeForward(packet, from: port, to: out, here)
     default: flood(packet, from: port, bridge: bridge, here)
     }
@@ -96,24 +96,24 @@ extension Fabric {
 
   /// A promiscuous bridge shows its packet sockets frames that are addressed to others.
   private mutating func bridgePeek(_ packet: Packet, _ bridge: DeviceIndex, _ here: NamespaceID) {
-    let savedTrail = trail
+    let savedTrail = pendingHops
     observe(packet, at: InterfaceID(here, bridge), .incoming)
-    trail = savedTrail
+    pendingHops = savedTrail
   }
 
   private mutating func flood(
     _ packet: Packet, from port: DeviceIndex?, bridge: DeviceIndex, _ here: NamespaceID
   ) {
-    note(.flooded(packet.bytes.mac(at: 0)))
-    let savedTrail = trail
+    recordHop(.flooded(packet.bytes.mac(at: 0)))
+    let savedTrail = pendingHops
     for out in self[InterfaceID(here, bridge)]?.bridge?.ports ?? [] {
       guard out != port || self[InterfaceID(here, out)]?.port?.hairpin == true else { continue }
       guard self[InterfaceID(here, out)]?.port?.flood == true || packet.bytes.mac(at: 0).isMulticast
       else { continue }
-      trail = savedTrail
+      pendingHops = savedTrail
       bridgeForward(packet, from: port, to: out, here)
     }
-    trail = []
+    pendingHops = []
   }
 
   /// Sends a frame out of the port `out`. `port` is its ingress port, or nil if the host sent it
@@ -127,7 +127,7 @@ extension Fabric {
       let name = self[here].deviceName(out)
       return drop(packet, here, .hairpinDisabled(port: name))
     }
-    guard !isWalled(port, out, here) else { return drop(packet, here, .partition) }
+    guard !isPartitioned(port, out, here) else { return drop(packet, here, .partition) }
     guard state.isForwarding, self[interface]?.isRunning == true else {
       return drop(packet, here, .egressPortNotForwarding(port: self[here].deviceName(out)))
     }
@@ -154,7 +154,7 @@ extension Fabric {
       ? nil : forwardingEntry(target, bridge: interface.device, here)?.target
     {
     case .port(let out):
-      note(.forwarding(target, port: self[here].deviceName(out)))
+      recordHop(.forwarding(target, port: self[here].deviceName(out)))
       bridgeForward(packet, from: port, to: out, here)
     case .local: drop(packet, here, .bridgeAddress(mac: target))
     default: flood(packet, from: port, bridge: interface.device, here)

@@ -5,8 +5,8 @@ extension Fabric {
   /// Applies a configuration change. Returns the kernel's error if it is refused, or nil on
   /// success.
   package mutating func apply(_ change: NetworkChange, in here: NamespaceID) -> Errno? {
-    wake(here)
-    trail = []
+    materialize(here)
+    pendingHops = []
     switch change {
     case .addNamespace(let name): return addNamedNamespace(name, on: self[here].machine)
     case .deleteNamespace(let name): return deleteNamedNamespace(name, on: self[here].machine)

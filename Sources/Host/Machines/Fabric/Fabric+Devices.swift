@@ -20,10 +20,10 @@ extension Fabric {
   /// state.
   mutating func arrive(_ packet: Packet, at interface: InterfaceID) {
     if slots[interface.namespace.index].live.isEmpty {
-      guard wantsToWake(packet, interface.namespace) else { return }
-      wake(interface.namespace)
+      guard needsMaterializing(packet, interface.namespace) else { return }
+      materialize(interface.namespace)
     }
-    trail = []
+    pendingHops = []
     var packet = packet
     // Keep the conntrack entry across loopback, because a translated packet would no longer match
     // it.
@@ -34,7 +34,7 @@ extension Fabric {
     if outbox.observesFrames, case .veth(let peer)? = self[interface]?.kind,
       let end = self[peer]?.name
     {
-      note(.wire(from: self[peer.namespace].name, end))
+      recordHop(.wire(from: self[peer.namespace].name, end))
     }
     receive(packet, at: interface)
   }

@@ -14,7 +14,7 @@ extension Fabric {
     case .addVeth(let device, let peer, let name):
       let there = name.flatMap { hosts[$0] } ?? here
       if name != nil, hosts[name ?? ""] == nil { return .invalid }
-      wake(there)
+      materialize(there)
       guard self[here].device(named: device.name) == nil,
         self[there].device(named: peer.name) == nil, here != there || device.name != peer.name
       else { return .exists }

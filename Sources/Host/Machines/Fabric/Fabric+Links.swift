@@ -40,7 +40,7 @@ extension Fabric {
   package func space(_ id: NamespaceID) -> NetworkNamespace {
     if let live = slots[id.index].live.first { return live }
     var copy = self
-    copy.wake(id)
+    copy.materialize(id)
     return copy.slots[id.index].live.first
       ?? NetworkNamespace(id, name: "", machine: MachineID(0), random: Random(seed: 0))
   }
@@ -52,7 +52,7 @@ extension Fabric {
     let index = self[here].devices.count - 1
     if device.kind == .bridge {
       if device.bridge == nil { self[here].devices[index]?.bridge = Device.Bridge() }
-      setLocal(device.mac, index, bridge: index, here)
+      addLocalFDBEntry(device.mac, index, bridge: index, here)
     }
     return index
   }
@@ -74,7 +74,7 @@ extension Fabric {
   }
 
   /// Adds a permanent FDB entry for the MAC address of a bridge or one of its ports.
-  mutating func setLocal(
+  mutating func addLocalFDBEntry(
     _ mac: MACAddress, _ device: DeviceIndex, bridge: DeviceIndex, _ here: NamespaceID
   ) {
     let entry = ForwardingEntry(
@@ -93,7 +93,7 @@ extension Fabric {
     self[here].devices[index]?.port = port
     self[here].devices[bridge]?.bridge?.ports.append(index)
     self[here].devices[bridge]?.bridge?.derivesCarrier = true
-    setLocal(device.mac, index, bridge: bridge, here)
+    addLocalFDBEntry(device.mac, index, bridge: bridge, here)
     adjustMTU(bridge, here)
   }
 
@@ -136,7 +136,7 @@ extension Fabric {
       self[here].devices[bridge]?.forwarding.removeAll { _, entry in
         entry.target == .local(interface.device)
       }
-      setLocal(mac, interface.device, bridge: bridge, here)
+      addLocalFDBEntry(mac, interface.device, bridge: bridge, here)
     }
     self[here].neighbours.removeAll { key, entry in
       key.device == interface.device && entry.state != .permanent
@@ -200,13 +200,13 @@ extension Fabric {
     if case .veth(let peer) = device.kind, !slots[peer.namespace.index].live.isEmpty,
       self[peer] != nil
     {
-      forget(peer.device, peer.namespace)
+      unregisterDevice(peer.device, peer.namespace)
     }
-    forget(index, here)
+    unregisterDevice(index, here)
   }
 
   /// Removes one device with its routes, neighbors and bridge membership. A veth's peer is kept.
-  mutating func forget(_ index: DeviceIndex, _ here: NamespaceID) {
+  mutating func unregisterDevice(_ index: DeviceIndex, _ here: NamespaceID) {
     release(index, here)
     for port in self[here].devices[index]?.bridge?.ports ?? [] {
       self[here].devices[port]?.port = nil
@@ -243,7 +243,7 @@ extension Fabric {
   }
 
   /// True when a network partition separates the machines at the other ends of two ports.
-  func isWalled(_ port: DeviceIndex?, _ out: DeviceIndex, _ here: NamespaceID) -> Bool {
+  func isPartitioned(_ port: DeviceIndex?, _ out: DeviceIndex, _ here: NamespaceID) -> Bool {
     guard nextGroup > 0, let port, case .veth(let left)? = self[InterfaceID(here, port)]?.kind,
       case .veth(let right)? = self[InterfaceID(here, out)]?.kind,
       let leftMachine = slots[left.namespace.index].live.first?.machine,

@@ -5,7 +5,7 @@ import Wire
 extension Fabric {
   /// Changes an expired REACHABLE entry to STALE. There is no timer for this, so callers check
   /// lazily. As in Linux, the lifetime is between 0.5 and 1.5 times the base reachable time.
-  func settle(_ entry: inout Neighbour) {
+  func expireIfStale(_ entry: inout Neighbour) {
     guard entry.state == .reachable else { return }
     var draw = Random(seed: seed ^ UInt64(entry.address.bits) << 8 ^ UInt64(entry.device))
     let half = NeighbourTiming.baseReachable / 2
@@ -16,7 +16,7 @@ extension Fabric {
   /// A copy of the entry with its state brought up to date.
   package func neighbour(_ entry: Neighbour) -> Neighbour {
     var entry = entry
-    settle(&entry)
+    expireIfStale(&entry)
     return entry
   }
 
@@ -41,29 +41,29 @@ extension Fabric {
     let key = Neighbour.Key(device: interface.device, address: nextHop)
     guard let position = self[here].neighbours.position(of: key) else {
       if let mac = sharedNeighbour(nextHop, interface) {
-        note(.neighbour(nextHop, mac, .permanent))
+        recordHop(.neighbour(nextHop, mac, .permanent))
         return transmit(framed(packet, to: mac, from: sourceMAC), on: interface)
       }
       var entry = Neighbour(nextHop, device: interface.device, mac: nil, state: .incomplete)
       entry.updated = now
-      entry.waiting = [holding(packet)]
+      entry.waiting = [withPendingHops(packet)]
       self[here].neighbours.set(key, entry)
       return solicit(key, here)
     }
     var entry = self[here].neighbours[position]
-    settle(&entry)
+    expireIfStale(&entry)
     entry.used = now
     switch entry.state {
     case .incomplete:
       if entry.waiting.count >= NeighbourTiming.longestQueue { entry.waiting.removeFirst() }
-      entry.waiting.append(holding(packet))
+      entry.waiting.append(withPendingHops(packet))
       self[here].neighbours[position] = entry
       return
     case .failed:
       entry.state = .incomplete
       entry.mac = nil
       entry.probes = 0
-      entry.waiting = [holding(packet)]
+      entry.waiting = [withPendingHops(packet)]
       self[here].neighbours[position] = entry
       return solicit(key, here)
     case .stale:
@@ -81,10 +81,10 @@ extension Fabric {
 
   /// Moves the recorded decisions into a packet that is about to be queued, so that they do not
   /// appear on the ARP request.
-  mutating func holding(_ packet: Packet) -> Packet {
+  mutating func withPendingHops(_ packet: Packet) -> Packet {
     var packet = packet
-    packet.decisions = trail
-    trail = []
+    packet.decisions = pendingHops
+    pendingHops = []
     return packet
   }
 
@@ -98,7 +98,7 @@ extension Fabric {
     guard let position = self[here].neighbours.position(of: key),
       let mac = self[here].neighbours[position].mac, let sourceMAC = self[interface]?.mac
     else { return }
-    note(.neighbour(address, mac, self[here].neighbours[position].state))
+    recordHop(.neighbour(address, mac, self[here].neighbours[position].state))
     transmit(framed(packet, to: mac, from: sourceMAC), on: interface)
   }
 
@@ -126,7 +126,7 @@ extension Fabric {
     let arp = ARP.Packet(
       ARP.request, sender: (device.mac, sender), target: (.zero, key.address))
     let lineage = entry.waiting.first?.lineage ?? newLineage()
-    note(.resolving(key.address, device: device.name))
+    recordHop(.resolving(key.address, device: device.name))
     transmit(
       Packet(arp.frame(to: target, from: device.mac), network: 14, lineage: lineage),
       on: interface)
@@ -141,7 +141,7 @@ extension Fabric {
     guard let position = self[here].neighbours.position(of: key) else { return }
     var entry = self[here].neighbours[position]
     guard entry.generation == generation else { return }
-    trail = []
+    pendingHops = []
     switch entry.state {
     case .delay:
       let sinceConfirmed = now.microseconds - entry.confirmed.microseconds
@@ -195,8 +195,8 @@ extension Fabric {
     guard let device = self[interface], device.isUp, device.isEthernet else { return }
     for address in device.addresses.map(\.cidr.address) {
       let arp = ARP.Packet(ARP.request, sender: (device.mac, address), target: (.zero, address))
-      trail = []
-      note(.sent(.gratuitousARP(address: address, mac: device.mac)))
+      pendingHops = []
+      recordHop(.sent(.gratuitousARP(address: address, mac: device.mac)))
       transmit(
         Packet(
           arp.frame(to: .broadcast, from: device.mac), network: 14, lineage: newLineage()),
@@ -206,10 +206,10 @@ extension Fabric {
 
   /// The packet without its Ethernet header.
   func bare(_ packet: Packet) -> Packet {
-    guard packet.network != 0 else { return packet }
+    guard packet.networkOffset != 0 else { return packet }
     var packet = packet
     packet.bytes = packet.datagram
-    packet.network = 0
+    packet.networkOffset = 0
     return packet
   }
 
@@ -218,8 +218,8 @@ extension Fabric {
     var packet = packet
     let source = packet.bridgedSource ?? source
     packet.bridgedSource = nil
-    let end = packet.network + packet.ipLength
-    if packet.network == 14 {
+    let end = packet.networkOffset + packet.ipLength
+    if packet.networkOffset == 14 {
       packet.bytes.set(target, at: 0)
       packet.bytes.set(source, at: 6)
       packet.bytes.set16(Ethernet.ipv4, at: 12)
@@ -227,11 +227,11 @@ extension Fabric {
       return packet
     }
     var bytes: [UInt8] = []
-    bytes.reserveCapacity(14 + end - packet.network)
+    bytes.reserveCapacity(14 + end - packet.networkOffset)
     Ethernet.Header(to: target, from: source, type: Ethernet.ipv4).emit(into: &bytes)
-    bytes.append(contentsOf: packet.bytes[packet.network..<end])
+    bytes.append(contentsOf: packet.bytes[packet.networkOffset..<end])
     packet.bytes = bytes
-    packet.network = 14
+    packet.networkOffset = 14
     return packet
   }
 }

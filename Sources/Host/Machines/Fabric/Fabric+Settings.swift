@@ -82,7 +82,7 @@ extension NetworkNamespace {
     ("net.ipv4.neigh.default.mcast_solicit", "3"), ("net.ipv4.neigh.default.ucast_solicit", "3"),
     ("net.ipv4.ip_forward_use_pmtu", "0"), ("net.ipv4.tcp_syn_retries", "6"),
     ("net.ipv4.tcp_fin_timeout", "60"),
-    ("net.ipv4.tcp_max_tw_buckets", "\(TCPConnection.mostWaiting)"),
+    ("net.ipv4.tcp_max_tw_buckets", "\(TCPConnection.timeWaitLimit)"),
     ("net.netfilter.nf_conntrack_max", "65536"), ("net.bridge.bridge-nf-call-ip6tables", "1"),
     ("net.bridge.bridge-nf-call-arptables", "1"), ("net.core.somaxconn", "4096"),
     ("net.ipv4.ip_nonlocal_bind", "0"), ("net.ipv4.tcp_keepalive_time", "7200"),

@@ -13,7 +13,7 @@ import Wire
 ///   planned one first (see `PodPlan`), or read it with `space`. By convention, `here` is the
 ///   namespace being worked in.
 /// - Timers are never canceled. Handlers ignore stale signals, usually by comparing a generation.
-/// - `trail` holds the decisions about the current packet. Clear it before starting on another
+/// - `pendingHops` holds the decisions about the current packet. Clear it before starting on another
 ///   packet, or they appear in that packet's trace.
 ///
 /// The extensions, by folder:
@@ -23,7 +23,7 @@ import Wire
 /// - `Processes`: running tools, their system calls, and supervised daemons.
 /// - `Flannel`: CNI plugins, flanneld and its leases, and the construction of networks.
 /// - `Proxy`: kube-proxy's rules and cloud load balancers.
-/// - `Names`: DNS and the simulated internet hosts.
+/// - `AccountNames`: DNS and the simulated internet hosts.
 /// - `Namespaces` and `Diagnosis`: networks that a learner builds by hand, and their faults.
 package struct Fabric: Sendable {
   /// The storage of one namespace: built (`live` has one element), planned, or removed (neither).
@@ -77,7 +77,7 @@ package struct Fabric: Sendable {
   var elapsed: Int64 = 0
   var outbox = FabricOutput()
   /// The decisions about the current packet since it last crossed an interface.
-  var trail: [Hop] = []
+  var pendingHops: [Hop] = []
 
   package init(seed: UInt64 = 1) {
     self.seed = seed
@@ -154,21 +154,21 @@ package struct Fabric: Sendable {
   }
 
   /// The current time, including the processing of this signal so far.
-  var moment: Instant { now.after(microseconds: elapsed) }
+  var currentTime: Instant { now.after(microseconds: elapsed) }
 }
 
 extension Fabric {
   /// Records a decision about the current packet, if frames are being observed.
-  mutating func note(_ hop: Hop) {
-    if outbox.observesFrames { trail.append(hop) }
+  mutating func recordHop(_ hop: Hop) {
+    if outbox.observesFrames { pendingHops.append(hop) }
   }
 
   /// Records that a packet was dropped, and why.
   mutating func drop(_ packet: Packet, _ namespace: NamespaceID, _ reason: DropReason) {
     outbox.drops.append(
       DropObservation(
-        at: moment, namespace: namespace, packet: packet, reason: reason))
-    trail = []
+        at: currentTime, namespace: namespace, packet: packet, reason: reason))
+    pendingHops = []
   }
 
   /// Records that a frame crosses an interface, and gives a copy to the packet sockets there.
@@ -183,9 +183,9 @@ extension Fabric {
     let host = self[interface.namespace].name
     outbox.frames.append(
       FrameObservation(
-        at: moment, interface: interface, host: host, device: name, direction: direction,
-        link: link, bytes: packet.bytes, lineage: packet.lineage, hops: trail))
-    trail = []
+        at: currentTime, interface: interface, host: host, device: name, direction: direction,
+        link: link, bytes: packet.bytes, lineage: packet.lineage, hops: pendingHops))
+    pendingHops = []
   }
 
   /// Delivers a frame to the packet sockets on its device, such as those of tcpdump and arping.
@@ -198,13 +198,13 @@ extension Fabric {
     if case .loopback = device.kind, direction == .outgoing { return }
     let seen = SeenFrame(
       interface: device.name, isOutgoing: direction == .outgoing, link: device.link,
-      bytes: packet.bytes, at: moment)
+      bytes: packet.bytes, at: currentTime)
     for position in 0..<self[here].sockets.count {
       let socket = self[here].sockets[position]
       guard socket.kind == .packet, socket.device.map({ $0 == interface.device }) ?? true else {
         continue
       }
-      give(.frame(seen), to: self[here].sockets.key(at: position), here)
+      deliverToSocket(.frame(seen), to: self[here].sockets.key(at: position), here)
     }
   }
 }

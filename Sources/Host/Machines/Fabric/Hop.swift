@@ -19,10 +19,10 @@ package struct FrameObservation: Sendable {
   package internal(set) var hops: [Hop]
 
   /// `HOST/INTERFACE`.
-  package var place: String { "\(host)/\(device)" }
+  package var interfaceLabel: String { "\(host)/\(device)" }
 
   /// A copy with `hop` inserted before the other decisions.
-  func led(by hop: Hop) -> FrameObservation {
+  func prepending(by hop: Hop) -> FrameObservation {
     var frame: FrameObservation = self
     frame.hops.insert(hop, at: 0)
     return frame
@@ -31,7 +31,8 @@ package struct FrameObservation: Sendable {
   /// A description of the decisions, for the frame's comment in a capture file.
   package var comment: String {
     if hops.isEmpty {
-      return direction == .incoming ? "comes in at \(place)" : "leaves by \(place)"
+      return direction == .incoming
+        ? "comes in at \(interfaceLabel)" : "leaves by \(interfaceLabel)"
     }
     return hops.map(\.text).joined(separator: "; ")
   }
@@ -107,10 +108,10 @@ package struct DropObservation: Sendable {
 
   /// The packet's addresses, protocol and destination port (0 for ICMP); nil if it is not IPv4.
   package var flow: (from: IPv4Address, to: IPv4Address, transport: String, port: UInt16)? {
-    guard packet.bytes.count > packet.network + 20, packet.isIPv4 else { return nil }
+    guard packet.bytes.count > packet.networkOffset + 20, packet.isIPv4 else { return nil }
     let transport: String? = [IPv4.tcp: "TCP", IPv4.udp: "UDP"][packet.kind]
-    let hasPort: Bool = transport != nil && packet.bytes.count >= packet.transport + 4
-    let port: UInt16 = hasPort ? packet.bytes.number16(at: packet.transport + 2) : 0
+    let hasPort: Bool = transport != nil && packet.bytes.count >= packet.transportOffset + 4
+    let port: UInt16 = hasPort ? packet.bytes.number16(at: packet.transportOffset + 2) : 0
     return (packet.source, packet.destination, transport ?? "ICMP", port)
   }
 }

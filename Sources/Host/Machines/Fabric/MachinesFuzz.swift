@@ -73,7 +73,7 @@ package enum MachinesFuzz {
       let index = random.below(devices.count)
       let network = devices[index]?.isEthernet == false ? 0 : 14
       lab.perform { fabric in
-        fabric.wake(space)
+        fabric.materialize(space)
         fabric.arrive(
           Packet(bytes, network: network, lineage: 0), at: InterfaceID(space, index))
       }

@@ -7,11 +7,11 @@ package struct NetworkNamespace: Sendable {
   package var name: String
   package var machine: MachineID
   /// The name that `ip netns add` gave it; nil for the namespace of a machine or a pod.
-  package internal(set) var ownName: String?
+  package internal(set) var netnsName: String?
   var isDeleted: Bool = false
   package internal(set) var devices: ContiguousArray<Device?> = []
   /// A cache of all devices' addresses. Call `indexAddresses` after any address changes.
-  private(set) var own: [OwnAddress] = []
+  private(set) var localAddresses: [OwnAddress] = []
   /// The main table, in the order of lookup.
   package internal(set) var routes: [Route] = []
   package internal(set) var neighbours = OrderedTable<Neighbour.Key, Neighbour>()
@@ -71,7 +71,7 @@ package struct NetworkNamespace: Sendable {
   }
 
   mutating func indexAddresses() {
-    own = devices.enumerated().flatMap { index, device in
+    localAddresses = devices.enumerated().flatMap { index, device in
       (device?.addresses ?? []).map { address in
         OwnAddress(
           address: address.cidr.address,
@@ -97,13 +97,13 @@ package struct NetworkNamespace: Sendable {
   /// The device that has this address. 127.0.0.0/8 belongs to the loopback device once that has
   /// been up.
   func localDevice(_ address: IPv4Address) -> DeviceIndex? {
-    for entry in own where entry.address == address { return entry.device }
-    return address.isLoopback && own.contains(where: \.address.isLoopback) ? 0 : nil
+    for entry in localAddresses where entry.address == address { return entry.device }
+    return address.isLoopback && localAddresses.contains(where: \.address.isLoopback) ? 0 : nil
   }
 
   /// The device whose network has this directed broadcast address; nil if there is none.
   func broadcastDevice(_ address: IPv4Address) -> DeviceIndex? {
-    for entry in own where entry.broadcast == address { return entry.device }
+    for entry in localAddresses where entry.broadcast == address { return entry.device }
     return nil
   }
 

@@ -5,7 +5,7 @@ package struct Packet: Sendable {
   /// The frame, or the bare IP packet of a TUN device.
   package var bytes: [UInt8]
   /// The offset of the network header: 14 after an Ethernet header, or 0 for a bare IP packet.
-  package var network: Int
+  package var networkOffset: Int
   /// Identifies the original packet that this one derives from. Forwarding and encapsulation keep
   /// it.
   package var lineage: UInt64
@@ -28,25 +28,26 @@ package struct Packet: Sendable {
 
   package init(_ bytes: [UInt8], network: Int, lineage: UInt64) {
     self.bytes = bytes
-    self.network = network
+    self.networkOffset = network
     self.lineage = lineage
   }
 
   /// The total length from the IP header, which excludes any padding.
-  var ipLength: Int { Int(bytes.number16(at: network + 2)) }
-  var source: IPv4Address { bytes.address(at: network + 12) }
-  var destination: IPv4Address { bytes.address(at: network + 16) }
-  var timeToLive: UInt8 { bytes[network + 8] }
+  var ipLength: Int { Int(bytes.number16(at: networkOffset + 2)) }
+  var source: IPv4Address { bytes.address(at: networkOffset + 12) }
+  var destination: IPv4Address { bytes.address(at: networkOffset + 16) }
+  var timeToLive: UInt8 { bytes[networkOffset + 8] }
   /// The IP protocol number.
-  var kind: UInt8 { bytes[network + 9] }
-  var dontFragment: Bool { bytes[network + 6] & 0x40 != 0 }
-  var isFragment: Bool { bytes.number16(at: network + 6) & 0x3FFF != 0 }
+  var kind: UInt8 { bytes[networkOffset + 9] }
+  var dontFragment: Bool { bytes[networkOffset + 6] & 0x40 != 0 }
+  var isFragment: Bool { bytes.number16(at: networkOffset + 6) & 0x3FFF != 0 }
   /// The offset of the transport header.
-  var transport: Int { network + Int(bytes[network] & 15) * 4 }
-  var isIPv4: Bool { network == 0 || bytes.number16(at: 12) == Ethernet.ipv4 }
+  var transportOffset: Int { networkOffset + Int(bytes[networkOffset] & 15) * 4 }
+  var isIPv4: Bool { networkOffset == 0 || bytes.number16(at: 12) == Ethernet.ipv4 }
 
   /// The bare IP packet.
   var datagram: [UInt8] {
-    network == 0 && bytes.count == ipLength ? bytes : Array(bytes[network..<network + ipLength])
+    networkOffset == 0 && bytes.count == ipLength
+      ? bytes : Array(bytes[networkOffset..<networkOffset + ipLength])
   }
 }

@@ -70,7 +70,7 @@ extension RequestRecord {
   fileprivate func firstConnection(in space: NamespaceID, after start: Int) -> UInt64? {
     let outgoing = frames.dropFirst(start).filter { frame in
       frame.interface.namespace == space && frame.direction == .outgoing
-        && !frame.place.hasSuffix("/lo")
+        && !frame.interfaceLabel.hasSuffix("/lo")
     }
     func first(_ name: String, flags: String?) -> FrameObservation? {
       outgoing.first { frame in

@@ -112,7 +112,7 @@ package struct Trace: Sendable {
       if let payload { last[payload] = dissection }
       steps.append(
         Step(
-          frame: hop.map(frame.led) ?? frame, dissection: dissection, changed: changed,
+          frame: hop.map(frame.prepending) ?? frame, dissection: dissection, changed: changed,
           removed: removed, scene: scene))
       hop = nil
     }
@@ -146,7 +146,7 @@ package struct Trace: Sendable {
       let summary = printer.line(step.frame.bytes, link: step.frame.link)
         .split(separator: "\n").joined(separator: " | ")
       lines.append(
-        "\(String(number + 1).leftPadded(to: 2)) \(step.frame.place) \(step.frame.direction.rawValue)  \(summary)"
+        "\(String(number + 1).leftPadded(to: 2)) \(step.frame.interfaceLabel) \(step.frame.direction.rawValue)  \(summary)"
       )
       if !step.changed.isEmpty {
         let fields = step.changed.map { change in

@@ -126,7 +126,7 @@ extension Fabric {
   /// CNI ADD for flannel: creates a veth pair with its host end on the bridge, and allocates an
   /// address unless one is passed.
   ///
-  /// The pod's namespace is only planned. `wake` builds it when a frame or command first needs it.
+  /// The pod's namespace is only planned. `materialize` builds it when a frame or command first needs it.
   package mutating func addPod(
     _ name: String, on machine: MachineID, hostDevice: String? = nil, hostMAC: MACAddress? = nil,
     address requested: IPv4Address? = nil
@@ -214,7 +214,7 @@ extension Fabric {
   }
 
   /// Builds a namespace that is only planned. Does nothing for any other namespace.
-  package mutating func wake(_ space: NamespaceID) {
+  package mutating func materialize(_ space: NamespaceID) {
     guard slots[space.index].live.isEmpty, let plan = slots[space.index].plan else { return }
     slots[space.index].plan = nil
     var built = NetworkNamespace(
@@ -281,7 +281,7 @@ extension Fabric {
 
   /// True if a frame requires a planned namespace to be built. A broadcast ARP request for another
   /// address does not, unless frames are being observed.
-  func wantsToWake(_ packet: Packet, _ space: NamespaceID) -> Bool {
+  func needsMaterializing(_ packet: Packet, _ space: NamespaceID) -> Bool {
     guard let plan = slots[space.index].plan else { return false }
     guard !outbox.observesFrames, packet.bytes.count >= 42,
       packet.bytes.number16(at: 12) == Ethernet.arp, packet.bytes.mac(at: 0).isBroadcast

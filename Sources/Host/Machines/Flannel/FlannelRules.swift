@@ -36,7 +36,7 @@ extension Netfilter {
     let pods = Rule.Inverted(value: view.node.clusterRange)
     let nonPods = Rule.Inverted(value: view.node.clusterRange, isInverted: true)
     let nodeSubnet = Rule.Inverted(value: view.subnet)
-    let filter = next.place("filter")
+    let filter = next.ensureTable("filter")
     next.tables[filter].append(
       Rule(comment: "flanneld forward", .chain("FLANNEL-FWD")), to: "FORWARD")
     next.tables[filter].add(
@@ -45,7 +45,7 @@ extension Netfilter {
         rules: [
           Rule.flannel("forward", from: pods, .accept), Rule.flannel("forward", to: pods, .accept),
         ]))
-    let nat = next.place("nat")
+    let nat = next.ensureTable("nat")
     next.tables[nat].append(
       Rule(comment: "flanneld masq", .chain("FLANNEL-POSTRTG")), to: "POSTROUTING")
     let unicast = Rule.Inverted(value: CIDR(IPv4Address(224, 0, 0, 0), 4), isInverted: true)
@@ -61,7 +61,7 @@ extension Netfilter {
           Rule.flannel("masq", from: pods, to: unicast, .masquerade(isRandom: true)),
           Rule.flannel("masq", from: nonPods, to: pods, .masquerade(isRandom: true)),
         ]))
-    next.settle()
+    next.updateTracking()
     return next
   }
 }

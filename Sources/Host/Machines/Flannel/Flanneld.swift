@@ -85,7 +85,7 @@ extension Fabric {
     let mtu = (self[here].devices[view.underlay]?.mtu ?? 1500) - view.backend.overhead
     var device = Device("flannel0", .tun, mac: .zero, mtu: mtu)
     device.tun = Device.Tun(process: process)
-    device.noQueueLength = 500
+    device.transmitQueueLength = 500
     let index = addDevice(device, in: here)
     self[here].flannel?.device = index
     _ = addAddress(CIDR(view.subnet.network.address, 32), to: index, scope: .universe, here)

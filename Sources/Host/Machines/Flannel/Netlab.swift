@@ -30,7 +30,7 @@ extension Fabric {
     in pod: String, isRunning: Bool, isHung: Bool, delayMicroseconds: Int64
   ) {
     guard let here = namespace(named: pod) else { return }
-    wake(here)
+    materialize(here)
     let services = [PodService(8080, Netlab.web), PodService(5000, Netlab.echo, kind: .udp)]
     setServices(isRunning ? services : [], of: pod)
     for position in 0..<self[here].sockets.count {

@@ -7,14 +7,14 @@ package struct PortMap: Hashable, Sendable {
     package let transport: String
     /// The `hostIP`; empty for all of the machine's addresses.
     package let address: String
-    package let outer: UInt16
-    package let inner: UInt16
+    package let hostPort: UInt16
+    package let containerPort: UInt16
 
     package init(transport: String, address: String, outer: UInt16, inner: UInt16) {
       self.transport = transport
       self.address = address
-      self.outer = outer
-      self.inner = inner
+      self.hostPort = outer
+      self.containerPort = inner
     }
   }
 
@@ -39,7 +39,7 @@ package struct PortMap: Hashable, Sendable {
     let name = "dnat name: \\\"\(Self.network)\\\" id: \\\"\(sandbox)\\\""
     var lines: [String] = []
     for transport in ["tcp", "udp"] {
-      let numbers = ports.filter { $0.transport == transport }.map { String($0.outer) }
+      let numbers = ports.filter { $0.transport == transport }.map { String($0.hostPort) }
       if numbers.isEmpty { continue }
       lines.append(
         "-A CNI-HOSTPORT-DNAT -p \(transport) -m comment --comment \"\(name)\" -m multiport --dports \(numbers.joined(separator: ",")) -j \(chain)"
@@ -47,11 +47,11 @@ package struct PortMap: Hashable, Sendable {
     }
     for port in ports {
       let destination = port.address.isEmpty ? "" : "-d \(port.address)/32 "
-      let match = "-p \(port.transport) -m \(port.transport) --dport \(port.outer)"
+      let match = "-p \(port.transport) -m \(port.transport) --dport \(port.hostPort)"
       lines += [
         "-A \(chain) -s \(subnet) \(destination)\(match) -j CNI-HOSTPORT-SETMARK",
         "-A \(chain) -s 127.0.0.1/32 \(destination)\(match) -j CNI-HOSTPORT-SETMARK",
-        "-A \(chain) \(destination)\(match) -j DNAT --to-destination \(address):\(port.inner)",
+        "-A \(chain) \(destination)\(match) -j DNAT --to-destination \(address):\(port.containerPort)",
       ]
     }
     return lines
@@ -83,7 +83,7 @@ extension Fabric {
     }
     // Only the masquerading jump must come before other programs' rules.
     ensureRules(PortMap.text(maps, subnet), prepending: ["POSTROUTING"], in: here)
-    guard let nat = self[here].netfilter?.place("nat") else { return }
+    guard let nat = self[here].netfilter?.ensureTable("nat") else { return }
     let names: [String] = self[here].netfilter?.tables[nat].chains.map(\.name) ?? []
     let used: [String] = maps.map(\.chain)
     self[here].netfilter?.tables[nat].removeAll(

@@ -47,9 +47,10 @@ package enum PublicAuthority {
   ) -> Certificate? {
     guard let key else { return nil }
     var body = CertificateBody(
-      subject, subjectKey.open, serial: [serial], from: Instant.epochUnixSeconds - 86_400,
+      subject, subjectKey.publicKey, serial: [serial], from: Instant.epochUnixSeconds - 86_400,
       days: 7300)
-    body.extensions = CertificateExtension.all(extensions, key: subjectKey.open, issuer: key.open)
+    body.extensions = CertificateExtension.all(
+      extensions, key: subjectKey.publicKey, issuer: key.publicKey)
     return body.signed(by: name, key)
   }
 }

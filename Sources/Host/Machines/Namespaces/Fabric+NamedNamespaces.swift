@@ -18,7 +18,7 @@ extension Fabric {
     if owner.namedNamespaces.contains(where: { $0.name == name }) { return .exists }
     let key: String = NamedNamespace.key(of: name, on: owner.name)
     let id: NamespaceID = addNamespace(key, on: machine)
-    self[id].ownName = name
+    self[id].netnsName = name
     self[id].isForwarding = self[owner.namespace].isForwarding
     self[id].devices = [Device("lo", .loopback, mac: .zero, mtu: 65_536)]
     self[id].indexAddresses()
@@ -30,7 +30,7 @@ extension Fabric {
   mutating func deleteNamedNamespace(_ name: String, on machine: MachineID) -> Errno? {
     guard let id = machines[machine.index].namedNamespaces.first(where: { $0.name == name })?.id
     else { return .noEntry }
-    wake(id)
+    materialize(id)
     for tunnel in tunnels(withSocketIn: id) { removeDevice(tunnel.device, in: tunnel.namespace) }
     for index in self[id].devices.indices.dropFirst() { removeDevice(index, in: id) }
     self[id].isDeleted = true
@@ -54,10 +54,10 @@ extension Fabric {
   mutating func move(_ source: InterfaceID, to there: NamespaceID) -> Errno? {
     guard let old = self[source], source.namespace != there else { return nil }
     if old.kind == .loopback || old.kind == .bridge { return .invalid }
-    wake(there)
+    materialize(there)
     guard self[there].device(named: old.name) == nil else { return .exists }
     setUp(source, false)
-    forget(source.device, source.namespace)
+    unregisterDevice(source.device, source.namespace)
 
     var device = Device(old.name, old.kind, mac: old.mac, mtu: old.mtu)
     device.isHandMade = old.isHandMade

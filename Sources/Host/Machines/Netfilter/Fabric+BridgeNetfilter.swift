@@ -32,7 +32,7 @@ extension Fabric {
       let mac = known.mac
     {
       next.bytes.set(mac, at: 0)
-      note(.neighbour(decision.nextHop, mac, known.state))
+      recordHop(.neighbour(decision.nextHop, mac, known.state))
       return next
     }
     // The next hop needs ARP, so send through the bridge device but keep the source MAC address.

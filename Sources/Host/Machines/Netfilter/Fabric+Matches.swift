@@ -38,12 +38,12 @@ extension Fabric {
   mutating func holds(
     _ match: Rule.Match, _ packet: Packet, _ here: NamespaceID
   ) -> Bool {
-    let at = packet.transport
+    let at = packet.transportOffset
     switch match {
     case .comment: return true
     case .ports(let name, let source, let destination):
       guard RuleText.protocolWord(packet.kind) == name, packet.bytes.count >= at + 4,
-        packet.bytes.number16(at: packet.network + 6) & 0x1FFF == 0
+        packet.bytes.number16(at: packet.networkOffset + 6) & 0x1FFF == 0
       else { return false }
       if let source, source.value.contains(packet.bytes.number16(at: at)) == source.isInverted {
         return false

@@ -91,7 +91,7 @@ extension Fabric {
     let names = (
       ingress.map { self[here].deviceName($0) } ?? "", out.map { self[here].deviceName($0) } ?? ""
     )
-    let before = trail.count
+    let before = pendingHops.count
     let verdict = walk(table, chain, hook, &packet, here, names, depth: 0)
     if verdict == .accept, self[here].netfilter?.tables[table].name == "filter" {
       // An ACCEPT is left out of the trace when the chain's policy would accept the packet anyway.
@@ -110,7 +110,7 @@ extension Fabric {
 
   /// Removes the hops recorded after `count`, because they did not affect the packet.
   private mutating func discardHops(after count: Int) {
-    if trail.count > count { trail.removeSubrange(count...) }
+    if pendingHops.count > count { pendingHops.removeSubrange(count...) }
   }
 
   /// Evaluates a chain's rules in order, following jumps. Returns `.return` if no rule decides.
@@ -127,7 +127,7 @@ extension Fabric {
       self[here].netfilter?.tables[table].chains[chain].rules[index].packets += 1
       self[here].netfilter?.tables[table].chains[chain].rules[index].bytes += UInt64(
         packet.ipLength)
-      let before = trail.count
+      let before = pendingHops.count
       let mark = packet.mark
       if outbox.observesFrames, rule.target != .return, rule.target != .none {
         // Marks that only pass state between filter chains are of no use to the reader of a trace.
@@ -138,7 +138,7 @@ extension Fabric {
           continue
         }
         let current = self[here].netfilter?.tables[table]
-        note(
+        recordHop(
           .netfilter(
             table: current?.name ?? "", chain: current?.chains[chain].name ?? "",
             rule: RuleText.specification(rule)))
@@ -214,9 +214,9 @@ extension Fabric {
     guard with == "tcp-reset" else {
       return sendICMPError(ICMP.unreachable, codes[with] ?? 3, about: packet, here)
     }
-    guard let outer = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
+    guard let outer = try? IPv4.View(packet.bytes, packet.networkOffset..<packet.bytes.count),
       let view = try? TCP.View(packet.bytes, outer.payload)
     else { return }
-    refuse(TCP.Segment(view), outer, here, lineage: packet.lineage)
+    sendReset(TCP.Segment(view), outer, here, lineage: packet.lineage)
   }
 }

@@ -32,7 +32,7 @@ extension Fabric {
     guard packet.tracked == nil, self[here].netfilter?.isTracking == true else { return packet }
     let now = now
     var packet = packet
-    guard let tuple = tuple(packet.bytes, packet.network) else {
+    guard let tuple = tuple(packet.bytes, packet.networkOffset) else {
       packet.tracked = related(packet, here)
       return packet
     }
@@ -46,7 +46,7 @@ extension Fabric {
     }
     if tuple.kind == IPv4.icmp, tuple.icmpType == ICMP.echoReply { return packet }
     if tuple.kind == IPv4.tcp {
-      let flags = TCP.Flags(rawValue: packet.bytes[packet.transport + 13])
+      let flags = TCP.Flags(rawValue: packet.bytes[packet.transportOffset + 13])
       // A reset or a SYN-ACK cannot start a connection.
       if flags.contains(.reset) || flags.isSuperset(of: [.syn, .acknowledge]) { return packet }
     }
@@ -60,16 +60,17 @@ extension Fabric {
   /// True for a SYN that reuses the ports of a connection in TIME_WAIT. It starts a new connection,
   /// with a new translation.
   private func reopens(_ id: Int, _ packet: Packet, _ here: NamespaceID) -> Bool {
-    packet.kind == IPv4.tcp && TCP.Flags(rawValue: packet.bytes[packet.transport + 13]) == .syn
+    packet.kind == IPv4.tcp
+      && TCP.Flags(rawValue: packet.bytes[packet.transportOffset + 13]) == .syn
       && self[here].netfilter?.connections[id]?.phase == .timeWait
   }
 
   /// An ICMP error belongs to the connection that it quotes.
   private mutating func related(_ packet: Packet, _ here: NamespaceID) -> Tracked? {
     let now = now
-    guard packet.kind == IPv4.icmp, packet.bytes.count >= packet.transport + 36,
-      [3, 4, 5, 11, 12].contains(packet.bytes[packet.transport]),
-      let inner = tuple(packet.bytes, packet.transport + 8)
+    guard packet.kind == IPv4.icmp, packet.bytes.count >= packet.transportOffset + 36,
+      [3, 4, 5, 11, 12].contains(packet.bytes[packet.transportOffset]),
+      let inner = tuple(packet.bytes, packet.transportOffset + 8)
     else { return nil }
     guard let found = self[here].netfilter?.connections.find(inner.inverted, now) else {
       return nil
@@ -89,7 +90,7 @@ extension Fabric {
     var seconds: Int64
     switch entry.original.kind {
     case IPv4.tcp:
-      let flags = TCP.Flags(rawValue: packet.bytes[packet.transport + 13])
+      let flags = TCP.Flags(rawValue: packet.bytes[packet.transportOffset + 13])
       entry.phase = Self.next(entry.phase, flags, isReply: isReply)
       if entry.phase == .established, entry.isReplied { entry.isAssured = true }
       seconds = entry.phase.timeout
@@ -151,11 +152,11 @@ extension Fabric {
     var packet = packet
     if tracked.state == .related { return translateError(packet, target, changesSource, here) }
     let before = changesSource ? packet.source : packet.destination
-    rewrite(&packet.bytes, packet.network, target, source: changesSource, isQuoted: false)
+    rewrite(&packet.bytes, packet.networkOffset, target, source: changesSource, isQuoted: false)
     let after = changesSource ? packet.source : packet.destination
     // A packet from loopback was translated on its way out.
     if packet.ingress == 0, before == after { return packet }
-    note(.translated(isSource: changesSource, from: before, to: after))
+    recordHop(.translated(isSource: changesSource, from: before, to: after))
     return packet
   }
 
@@ -199,15 +200,15 @@ extension Fabric {
     _ packet: Packet, _ target: FlowTuple, _ changesSource: Bool, _ here: NamespaceID
   ) -> Packet {
     var packet = packet
-    let inner = packet.transport + 8
+    let inner = packet.transportOffset + 8
     rewrite(&packet.bytes, inner, target.inverted, source: !changesSource, isQuoted: true)
     let address = changesSource ? target.source : target.destination
-    packet.bytes.set32(address.bits, at: packet.network + (changesSource ? 12 : 16))
-    IPv4.rechecksum(&packet.bytes, at: packet.network)
-    let end = packet.network + packet.ipLength
-    packet.bytes.set16(0, at: packet.transport + 2)
+    packet.bytes.set32(address.bits, at: packet.networkOffset + (changesSource ? 12 : 16))
+    IPv4.rechecksum(&packet.bytes, at: packet.networkOffset)
+    let end = packet.networkOffset + packet.ipLength
+    packet.bytes.set16(0, at: packet.transportOffset + 2)
     packet.bytes.set16(
-      Checksum.of(packet.bytes, packet.transport..<end), at: packet.transport + 2)
+      Checksum.of(packet.bytes, packet.transportOffset..<end), at: packet.transportOffset + 2)
     return packet
   }
 

@@ -5,7 +5,7 @@ extension Netfilter {
   /// - Parameter prepending: the built-in chains in which missing rules go first instead.
   mutating func ensure(_ desired: Netfilter, prepending: [String] = []) {
     for table in desired.tables {
-      let tableIndex: Int = self.place(table.name)
+      let tableIndex: Int = self.ensureTable(table.name)
       for chain in table.chains {
         guard let existing = tables[tableIndex].position(chain.name) else {
           tables[tableIndex].add(chain)
@@ -24,7 +24,7 @@ extension Netfilter {
         }
       }
     }
-    settle()
+    updateTracking()
   }
 
   /// True when every chain of `other` exists here.
@@ -52,7 +52,7 @@ extension Fabric {
   package mutating func removeRules(_ text: String, in here: NamespaceID) {
     guard var netfilter = self[here].netfilter else { return }
     for table in Netfilter(parsing: text)?.tables ?? [] {
-      let tableIndex: Int = netfilter.place(table.name)
+      let tableIndex: Int = netfilter.ensureTable(table.name)
       for chain in table.chains {
         guard let existing = netfilter.tables[tableIndex].position(chain.name) else { continue }
         netfilter.tables[tableIndex].chains[existing].rules.removeAll {
@@ -60,7 +60,7 @@ extension Fabric {
         }
       }
     }
-    netfilter.settle()
+    netfilter.updateTracking()
     self[here].netfilter = netfilter
   }
 

@@ -96,14 +96,14 @@ package struct Netfilter: Sendable {
   package func table(_ name: String) -> Table? { tables.first { $0.name == name } }
 
   /// The index of a table, which is created on first use.
-  mutating func place(_ name: String) -> Int {
+  mutating func ensureTable(_ name: String) -> Int {
     if let found = tables.firstIndex(where: { $0.name == name }) { return found }
     tables.append(Table(name))
     return tables.count - 1
   }
 
   /// Recomputes `isTracking`. Call it after changing any rule.
-  package mutating func settle() {
+  package mutating func updateTracking() {
     isTracking = tables.contains { table in
       table.chains.contains { chain in
         chain.rules.contains { rule in

@@ -32,7 +32,7 @@ extension Netfilter {
       return assertionFailure("rules of a policy plugin that iptables-restore would refuse")
     }
     for table in desired.tables {
-      let tableIndex = self.place(table.name)
+      let tableIndex = self.ensureTable(table.name)
       for chain in table.chains {
         guard let existing = tables[tableIndex].position(chain.name) else {
           tables[tableIndex].add(chain)
@@ -55,7 +55,7 @@ extension Netfilter {
     }
     for name in sets.keys.filter({ $0.hasPrefix(rules.prefix) }) { sets[name] = nil }
     for set in rules.sets { sets[set.name] = set }
-    settle()
+    updateTracking()
   }
 }
 

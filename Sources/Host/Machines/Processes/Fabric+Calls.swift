@@ -7,9 +7,9 @@ extension Fabric {
   package mutating func begin(
     _ call: HostCall, in here: NamespaceID, for waiter: Waiter
   ) -> HostAnswer? {
-    wake(here)
+    materialize(here)
     switch call {
-    case .now: return .instant(moment)
+    case .now: return .instant(currentTime)
     case .space:
       writeProxyRules(here)
       return .space(view(of: here))

@@ -8,7 +8,7 @@ extension Fabric {
     _ tool: HostTool, arguments: [String], input: String = "", in namespace: NamespaceID,
     unit: String? = nil, rights: NetworkRights? = nil
   ) -> ProcessID {
-    wake(namespace)
+    materialize(namespace)
     let id = ProcessID(nextProcess)
     nextProcess += 1
     var process = HostProcess(

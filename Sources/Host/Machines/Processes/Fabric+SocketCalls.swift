@@ -53,8 +53,8 @@ extension Fabric {
       guard let socket = self[here].sockets[key: id], let device = socket.device else {
         return .failure(.invalid, 0)
       }
-      trail = []
-      note(.sent(.frame(program: socket.ownerName)))
+      pendingHops = []
+      recordHop(.sent(.frame(program: socket.ownerName)))
       transmit(
         Packet(bytes, network: 14, lineage: newLineage()), on: InterfaceID(here, device))
       return .done
@@ -96,7 +96,7 @@ extension Fabric {
     for position in positions {
       let socket = self[here].sockets[position]
       if !socket.queue.isEmpty || !socket.backlog.isEmpty || socket.error != nil
-        || socket.tcp.map(wakeableBytes) ?? false
+        || socket.tcp.map(isReadable) ?? false
       {
         return .socket(self[here].sockets.key(at: position))
       }
@@ -134,7 +134,7 @@ extension Fabric {
     _ waiter: Waiter
   ) -> HostAnswer? {
     guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
-    trail = []
+    pendingHops = []
     if self[here].sockets[position].kind == .tcp {
       if let reason = startConnecting(id, to: address, port: port, here) {
         return .failure(reason, 0)
@@ -170,7 +170,7 @@ extension Fabric {
     guard let connection = socket.tcp,
       [.established, .closeWait].contains(connection.state), !connection.isFinQueued
     else { return .failure(.brokenPipe, 0) }
-    trail = []
+    pendingHops = []
     writeConnection(bytes, id, here)
     return .done
   }
@@ -187,7 +187,7 @@ extension Fabric {
     options.mark = socket.options.mark
     options.source = socket.local == .any ? nil : socket.local
     options.device = socket.options.device.flatMap { self[here].device(named: $0) }
-    trail = []
+    pendingHops = []
     if socket.options.confirms { confirmNeighbour(towards: address, here) }
     let result: Result<IPv4Address, Errno>
     if socket.kind == .icmp {

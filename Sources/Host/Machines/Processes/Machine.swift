@@ -51,7 +51,7 @@ extension Fabric {
 
   /// Gives a namespace a file of its own.
   package mutating func setFile(_ path: String, _ text: String, in here: NamespaceID) {
-    wake(here)
+    materialize(here)
     self[here].files.removeAll { $0.path == path }
     self[here].files.append((path, text))
   }

@@ -76,12 +76,12 @@ extension Fabric {
       ("nat", "PREROUTING", translations), ("nat", "OUTPUT", translations),
       ("filter", "FORWARD", drops), ("filter", "OUTPUT", drops),
     ] {
-      let table = netfilter.place(name)
+      let table = netfilter.ensureTable(name)
       if let index = netfilter.tables[table].position(hook) {
         netfilter.tables[table].chains[index].rules = rules
       }
     }
-    netfilter.settle()
+    netfilter.updateTracking()
     self[here].netfilter = netfilter
   }
 

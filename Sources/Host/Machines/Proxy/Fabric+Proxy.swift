@@ -97,7 +97,7 @@ extension Netfilter {
     recent = before.recent
     sets = before.sets
     for old in before.tables {
-      let tableIndex = self.place(old.name)
+      let tableIndex = self.ensureTable(old.name)
       for chain in old.chains where chain.policy == nil && !chain.name.hasPrefix("KUBE-") {
         if tables[tableIndex].position(chain.name) == nil { tables[tableIndex].add(chain) }
       }
@@ -111,14 +111,14 @@ extension Netfilter {
         tables[tableIndex].chains[chainIndex].rules = missing + chain.rules
       }
     }
-    settle()
+    updateTracking()
   }
 
   /// Rewrites the chains that kube-proxy restores after a change: those shared by all Services, and
   /// the changed ones.
   fileprivate mutating func update(from last: Netfilter, to desired: Netfilter) {
     for table in desired.tables {
-      let tableIndex = self.place(table.name)
+      let tableIndex = self.ensureTable(table.name)
       let old = last.table(table.name)
       for chain in table.chains where chain.policy == nil {
         let before = old?.position(chain.name).flatMap { old?.chains[$0] }
@@ -135,7 +135,7 @@ extension Netfilter {
       }
       if !obsolete.isEmpty { tables[tableIndex].removeAll(obsolete) }
     }
-    settle()
+    updateTracking()
   }
 }
 

@@ -28,13 +28,13 @@ struct PortRules: Sendable {
     self.isCommented = isCommented
     choice = EndpointChoice(port, on: node)
     writeEntryRules()
-    if choice.isAny {
+    if choice.hasEndpoints {
       writeInternalChain()
       writeExternalChain()
       writeFirewall()
     }
-    if port.usesAllEndpoints { writeEndpointChoice(clusterChain, choice.all) }
-    if port.usesOwnEndpoints { writeEndpointChoice(localChain, choice.own) }
+    if port.usesAllEndpoints { writeEndpointChoice(clusterChain, choice.clusterEndpoints) }
+    if port.usesLocalEndpoints { writeEndpointChoice(localChain, choice.localEndpoints) }
     for endpoint in choice.reachable { writeEndpoint(endpoint) }
   }
 
@@ -44,12 +44,16 @@ struct PortRules: Sendable {
   private var localChain: String { "KUBE-SVL-" + port.identifier }
   private var externalChain: String { "KUBE-EXT-" + port.identifier }
   private var firewallChain: String { "KUBE-FW-" + port.identifier }
-  private var internalChain: String { port.staysInside ? localChain : clusterChain }
+  private var internalChain: String { port.isInternalPolicyLocal ? localChain : clusterChain }
 
-  private var hasInternalEndpoints: Bool { port.staysInside ? !choice.own.isEmpty : choice.isAny }
-  private var hasExternalEndpoints: Bool { port.staysOutside ? !choice.own.isEmpty : choice.isAny }
+  private var hasInternalEndpoints: Bool {
+    port.isInternalPolicyLocal ? !choice.localEndpoints.isEmpty : choice.hasEndpoints
+  }
+  private var hasExternalEndpoints: Bool {
+    port.isExternalPolicyLocal ? !choice.localEndpoints.isEmpty : choice.hasEndpoints
+  }
   private var hasSourceRanges: Bool {
-    choice.isAny && !port.balancerAddresses.isEmpty && !port.sourceRanges.isEmpty
+    choice.hasEndpoints && !port.balancerAddresses.isEmpty && !port.sourceRanges.isEmpty
   }
 
   /// A rule that matches this port's protocol, a destination port and optionally an address.
@@ -67,8 +71,8 @@ struct PortRules: Sendable {
   // MARK: Rules that lead to this port
 
   private mutating func writeEntryRules() {
-    let refusalComment = "\(port.name) has no \(choice.isAny ? "local " : "")endpoints"
-    let refusal: Rule.Target = choice.isAny ? .drop : .reject("icmp-port-unreachable")
+    let refusalComment = "\(port.name) has no \(choice.hasEndpoints ? "local " : "")endpoints"
+    let refusal: Rule.Target = choice.hasEndpoints ? .drop : .reject("icmp-port-unreachable")
     if hasInternalEndpoints {
       services.append(
         rule("\(port.name) cluster IP", to: port.address, port.port, .chain(internalChain)))
@@ -80,7 +84,7 @@ struct PortRules: Sendable {
       port.externalAddresses.map { ($0, "external IP", externalChain) }
       + port.balancerAddresses.map { ($0, "loadbalancer IP", balancerChain) }
     for (address, label, chain) in destinations {
-      if choice.isAny {
+      if choice.hasEndpoints {
         services.append(rule("\(port.name) \(label)", to: address, port.port, .chain(chain)))
       }
       if !hasExternalEndpoints {
@@ -104,7 +108,7 @@ struct PortRules: Sendable {
   }
 
   private mutating func writeNodePortRules(_ refusalComment: String, _ refusal: Rule.Target) {
-    if choice.isAny {
+    if choice.hasEndpoints {
       var local = rule(port.name, port.nodePort, .chain(externalChain))
       local.destination = Rule.Inverted(value: CIDR(IPv4Address(127, 0, 0, 0), 8))
       local.matches.append(.account("localhost_nps_accepted_pkts"))
@@ -140,10 +144,10 @@ struct PortRules: Sendable {
   }
 
   private mutating func writeExternalChain() {
-    guard port.isOpen else { return }
+    guard port.isExternallyAccessible else { return }
     var rules: [Rule] = []
     let label = "\(port.name) external destinations"
-    if port.staysOutside {
+    if port.isExternalPolicyLocal {
       var pods = Rule(comment: "pod traffic for \(label)", .chain(clusterChain))
       pods.source = Rule.Inverted(value: node.clusterRange)
       var mark = Rule(
@@ -156,7 +160,7 @@ struct PortRules: Sendable {
       rules = [Rule(comment: "masquerade traffic for \(label)", .chain(ProxyRules.markChain))]
     }
     if hasExternalEndpoints {
-      rules.append(Rule(.chain(port.staysOutside ? localChain : clusterChain)))
+      rules.append(Rule(.chain(port.isExternalPolicyLocal ? localChain : clusterChain)))
     }
     add(externalChain, rules)
   }

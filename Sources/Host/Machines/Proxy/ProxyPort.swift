@@ -18,9 +18,9 @@ package struct ProxyPort: Hashable, Sendable {
   /// The session affinity timeout; nil without session affinity.
   package var affinitySeconds: Int?
   /// True for `internalTrafficPolicy: Local`.
-  package var staysInside = false
+  package var isInternalPolicyLocal = false
   /// True for `externalTrafficPolicy: Local`.
-  package var staysOutside = false
+  package var isExternalPolicyLocal = false
   /// Sorted by `text`.
   package var endpoints: [ProxyEndpoint] = []
 
@@ -35,17 +35,19 @@ package struct ProxyPort: Hashable, Sendable {
   }
 
   /// True when the port is exposed outside the cluster.
-  var isOpen: Bool {
+  var isExternallyAccessible: Bool {
     nodePort != 0 || !balancerAddresses.isEmpty || !externalAddresses.isEmpty
   }
   /// True if the port needs a chain with all endpoints. An exposed port always does, because pods
   /// that use its external address bypass the external traffic policy.
-  var usesAllEndpoints: Bool { !staysInside || isOpen }
+  var usesAllEndpoints: Bool { !isInternalPolicyLocal || isExternallyAccessible }
   /// True if the port needs a chain with only this node's endpoints.
-  var usesOwnEndpoints: Bool { staysInside || staysOutside && isOpen }
+  var usesLocalEndpoints: Bool {
+    isInternalPolicyLocal || isExternalPolicyLocal && isExternallyAccessible
+  }
   /// True when the port's rules differ between nodes.
   var differsByNode: Bool {
-    usesOwnEndpoints || !sourceRanges.isEmpty || endpoints.contains { !$0.zones.isEmpty }
+    usesLocalEndpoints || !sourceRanges.isEmpty || endpoints.contains { !$0.zones.isEmpty }
   }
 }
 

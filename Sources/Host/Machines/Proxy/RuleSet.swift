@@ -24,8 +24,8 @@ struct RuleSet: Sendable {
   /// Builds `netfilter` from the ports that were added.
   mutating func build(_ node: ProxyNode) {
     netfilter = Netfilter()
-    let filter = netfilter.place("filter")
-    let nat = netfilter.place("nat")
+    let filter = netfilter.ensureTable("filter")
+    let nat = netfilter.ensureTable("nat")
     for jump in Self.jumps { netfilter.tables[jump.table == "nat" ? nat : filter].put(jump) }
     for (name, rules) in [
       ("KUBE-NODEPORTS", healthChecks), ("KUBE-SERVICES", refused),
@@ -42,7 +42,7 @@ struct RuleSet: Sendable {
       netfilter.tables[nat].add(Netfilter.Chain(name: name, policy: nil, rules: rules))
     }
     for chain in chains { netfilter.tables[nat].add(chain) }
-    netfilter.settle()
+    netfilter.updateTracking()
   }
 
   /// The mark bit of packets that must be masqueraded to the node's address.
@@ -77,7 +77,7 @@ struct RuleSet: Sendable {
   /// The chain that the kubelet ensures too, with its jumps.
   static var kubeletRules: Netfilter {
     var rules = Netfilter()
-    let filter: Int = rules.place("filter")
+    let filter: Int = rules.ensureTable("filter")
     rules.tables[filter].add(Netfilter.Chain(name: "KUBE-FIREWALL", policy: nil, rules: localnet))
     for jump in jumps where jump.rule.target == .chain("KUBE-FIREWALL") {
       rules.tables[filter].put(jump)

@@ -19,7 +19,7 @@ struct Reassembly: Sendable {
 extension Fabric {
   /// Splits a packet into fragments that fit an MTU.
   func fragments(of packet: Packet, mtu: Int) -> [Packet] {
-    guard let view = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count) else {
+    guard let view = try? IPv4.View(packet.bytes, packet.networkOffset..<packet.bytes.count) else {
       return []
     }
     let maximumPayload = max(8, (mtu - view.headerLength) & ~7)
@@ -36,7 +36,7 @@ extension Fabric {
       }
       var piece = packet
       piece.bytes = header.packet(Array(packet.bytes[offset..<end]))
-      piece.network = 0
+      piece.networkOffset = 0
       pieces.append(piece)
       offset = end
     }
@@ -64,7 +64,7 @@ extension Fabric {
 
   /// Adds a fragment to its queue. Returns the reassembled packet if it is now complete.
   mutating func reassemble(_ packet: Packet, _ here: NamespaceID) -> Packet? {
-    guard let view = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count) else {
+    guard let view = try? IPv4.View(packet.bytes, packet.networkOffset..<packet.bytes.count) else {
       return nil
     }
     let queues = self[here].reassembly
@@ -106,16 +106,16 @@ extension Fabric {
       } else {
         self[here].reassembly.append(queue)
       }
-      trail = []
+      pendingHops = []
       return nil
     }
     if let queueIndex { self[here].reassembly.remove(at: queueIndex) }
-    note(.reassembled)
+    recordHop(.reassembled)
     return joined(queue, first)
   }
 
   private func joined(_ queue: Reassembly, _ first: Packet) -> Packet? {
-    guard let view = try? IPv4.View(first.bytes, first.network..<first.bytes.count) else {
+    guard let view = try? IPv4.View(first.bytes, first.networkOffset..<first.bytes.count) else {
       return nil
     }
     var header = IPv4.Header(view)
@@ -123,7 +123,7 @@ extension Fabric {
     header.fragmentOffset = 0
     let payload = queue.pieces.sorted { $0.offset < $1.offset }.flatMap(\.bytes)
     var whole = first
-    let frame = first.bytes[0..<first.network]
+    let frame = first.bytes[0..<first.networkOffset]
     whole.bytes = Array(frame) + header.packet(payload)
     return whole
   }
@@ -135,7 +135,7 @@ extension Fabric {
       return
     }
     let queue = self[here].reassembly.remove(at: index)
-    trail = []
+    pendingHops = []
     guard let first = queue.first else { return }
     drop(first, here, .missingFragments)
     sendICMPError(ICMP.timeExceeded, 1, about: first, here)

@@ -16,7 +16,7 @@ extension Fabric {
   mutating func sendICMPError(
     _ type: UInt8, _ code: UInt8, mtu: Int = 0, about packet: Packet, _ here: NamespaceID
   ) {
-    guard let view = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
+    guard let view = try? IPv4.View(packet.bytes, packet.networkOffset..<packet.bytes.count),
       view.fragmentOffset == 0, maySendError(about: packet, view, here)
     else { return }
     let sender = view.source
@@ -35,7 +35,7 @@ extension Fabric {
     {
       options.source = view.destination
     }
-    trail = []
+    pendingHops = []
     send(
       message.bytes, kind: IPv4.icmp, to: sender, options, here,
       describe: .icmpError(source: view.source, destination: view.destination))
@@ -48,7 +48,9 @@ extension Fabric {
     guard !view.destination.isMulticast, view.destination != .broadcast, view.source != .any,
       !view.source.isMulticast, self[here].broadcastDevice(view.destination) == nil
     else { return false }
-    if packet.network == 14, !packet.isLocal, packet.bytes.mac(at: 0).isMulticast { return false }
+    if packet.networkOffset == 14, !packet.isLocal, packet.bytes.mac(at: 0).isMulticast {
+      return false
+    }
     guard view.kind == IPv4.icmp, let inner = try? ICMP.View(view.bytes, view.payload) else {
       return true
     }
@@ -75,7 +77,7 @@ extension Fabric {
 
   mutating func icmpInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
-    guard let outer = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
+    guard let outer = try? IPv4.View(packet.bytes, packet.networkOffset..<packet.bytes.count),
       let view = try? ICMP.View(packet.bytes, outer.payload), view.isChecksumValid
     else { return drop(packet, here, .malformedICMP) }
     switch view.type {
@@ -103,7 +105,7 @@ extension Fabric {
     options.typeOfService = outer.typeOfService
     options.mark = 0
     options.lineage = packet.lineage
-    note(.delivered(.echoResponder))
+    recordHop(.delivered(.echoResponder))
     if case .failure = lookup(outer.source, in: here) {
       return drop(packet, here, .noRoute(destination: outer.source))
     }
@@ -116,21 +118,21 @@ extension Fabric {
     let datagram = Datagram(
       source: outer.source, sourcePort: 0, destination: outer.destination,
       timeToLive: outer.timeToLive, typeOfService: outer.typeOfService,
-      bytes: Array(view.bytes[view.start..<view.end]), at: moment)
+      bytes: Array(view.bytes[view.start..<view.end]), at: currentTime)
     for position in 0..<self[here].sockets.count {
       let socket = self[here].sockets[position]
       guard socket.kind == .icmp, socket.localPort == view.identifier else { continue }
-      note(.delivered(.pingSocket))
-      give(.datagram(datagram), to: self[here].sockets.key(at: position), here)
+      recordHop(.delivered(.pingSocket))
+      deliverToSocket(.datagram(datagram), to: self[here].sockets.key(at: position), here)
     }
-    trail = []
+    pendingHops = []
   }
 
   /// Delivers a received ICMP error to the socket that sent the quoted packet.
   private mutating func icmpError(
     _ packet: Packet, _ outer: IPv4.View, _ view: ICMP.View, _ here: NamespaceID
   ) {
-    guard let quoted = try? Quoted(view.bytes, view.payload) else {
+    guard let quoted = try? QuotedPacket(view.bytes, view.payload) else {
       return drop(packet, here, .truncatedICMPError)
     }
     if view.type == ICMP.unreachable, view.code == ICMP.fragmentationNeeded, view.mtu > 0 {
@@ -138,9 +140,9 @@ extension Fabric {
     }
     let notice = ICMPNotice(
       from: outer.source, type: view.type, code: view.code, mtu: Int(view.mtu), quoted: quoted,
-      at: moment)
-    note(.delivered(.originatingSocket))
-    trail = []
+      at: currentTime)
+    recordHop(.delivered(.originatingSocket))
+    pendingHops = []
     // Iterate over a copy, because the error can remove a half-open connection from the table.
     let sockets: OrderedTable<SocketID, Socket> = self[here].sockets
     for position in 0..<sockets.count {
@@ -148,7 +150,7 @@ extension Fabric {
       let id = sockets.key(at: position)
       switch (socket.kind, quoted.kind) {
       case (.icmp, IPv4.icmp) where socket.localPort == UInt16(quoted.rest >> 16):
-        give(.notice(notice), to: id, here)
+        deliverToSocket(.notice(notice), to: id, here)
       case (.udp, IPv4.udp) where socket.localPort == quoted.sourcePort:
         udpError(notice, id, here)
       case (.tcp, IPv4.tcp)

@@ -6,7 +6,7 @@ extension Fabric {
   mutating func ipInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
     do {
-      let view = try IPv4.View(packet.bytes, packet.network..<packet.bytes.count)
+      let view = try IPv4.View(packet.bytes, packet.networkOffset..<packet.bytes.count)
       guard view.isChecksumValid else { return drop(packet, here, .badChecksum) }
     } catch { return drop(packet, here, .malformedIPv4(detail: error.reason)) }
     var packet = packet
@@ -80,7 +80,7 @@ extension Fabric {
     case .success(let found): decision = found
     case .failure(let reason): return refuse(packet, reason, here)
     }
-    note(decision, here)
+    recordRoute(decision, here)
     guard packet.timeToLive > 1 else {
       drop(packet, here, .ttlExceeded)
       return sendICMPError(ICMP.timeExceeded, 0, about: packet, here)
@@ -93,8 +93,8 @@ extension Fabric {
     }
     var packet = packet
     let before = packet.timeToLive
-    let after = IPv4.decrementTimeToLive(&packet.bytes, at: packet.network)
-    note(.timeToLive(from: before, to: after, by: .kernel))
+    let after = IPv4.decrementTimeToLive(&packet.bytes, at: packet.networkOffset)
+    recordHop(.timeToLive(from: before, to: after, by: .kernel))
     if self[here].hasRules {
       let out = decision.route.device
       guard let next = hook(.forward, packet, here, in: interface.device, out: out) else { return }

@@ -58,8 +58,8 @@ extension Fabric {
       header.packet(payload), network: 0, lineage: options.lineage ?? newLineage())
     packet.isLocal = true
     packet.mark = options.mark
-    if outbox.observesFrames, let reason = describe() { note(.sent(reason)) }
-    note(decision, here)
+    if outbox.observesFrames, let reason = describe() { recordHop(.sent(reason)) }
+    recordRoute(decision, here)
     if let reason = sendLocally(packet, decision, here, mtu: mtu) { return .failure(reason) }
     return .success(source)
   }
@@ -86,7 +86,7 @@ extension Fabric {
         }
         decision = rerouted
         mtu = self.mtu(rerouted, to: packet.destination, learned: true, here)
-        note(rerouted, here)
+        recordRoute(rerouted, here)
       }
     }
     output(packet, decision, here, mtu: mtu)
@@ -116,10 +116,10 @@ extension Fabric {
         ICMP.unreachable, ICMP.fragmentationNeeded, mtu: mtu, about: packet, here)
     }
     let pieces = fragments(of: packet, mtu: mtu)
-    note(.fragmented(mtu: mtu, pieces: pieces.count))
-    let savedTrail = trail
+    recordHop(.fragmented(mtu: mtu, pieces: pieces.count))
+    let savedTrail = pendingHops
     for piece in pieces {
-      trail = savedTrail
+      pendingHops = savedTrail
       sendToNeighbour(piece, interface, nextHop: decision.nextHop)
     }
   }

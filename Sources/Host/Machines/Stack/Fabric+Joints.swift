@@ -13,18 +13,18 @@ extension Fabric {
     _ id: SocketID, with name: String, _ port: UInt16, _ here: NamespaceID, _ waiter: Waiter
   ) -> HostAnswer? {
     guard let there = namespace(named: name) else { return .failure(.noEntry, 0) }
-    wake(there)
+    materialize(there)
     var socket = Socket(.tcp)
     socket.ownerName = self[here].sockets[key: id]?.ownerName ?? ""
     socket.joint = Joint(namespace: here, socket: id)
     let counterpart = open(socket, there)
     guard let position = self[here].sockets.position(of: id) else { return .failure(.invalid, 0) }
     self[here].sockets[position].joint = Joint(namespace: there, socket: counterpart)
-    trail = []
+    pendingHops = []
     let lineage: UInt64 = self[here].sockets[position].lineage
     if let reason = startConnecting(counterpart, to: .loopback, port: port, there, lineage: lineage)
     {
-      part(id, here)
+      unsplice(id, here)
       return .failure(reason, 0)
     }
     wakeJoint(id, here)
@@ -42,10 +42,10 @@ extension Fabric {
 
   /// Forwards a socket's received bytes to its counterpart, followed by a FIN if the stream has
   /// ended.
-  mutating func passOn(_ id: SocketID, _ joint: Joint, _ here: NamespaceID) {
+  mutating func forwardSpliced(_ id: SocketID, _ joint: Joint, _ here: NamespaceID) {
     guard let connection = self[here].sockets[key: id]?.tcp else { return }
     update(id, here) { $0.incoming = [] }
-    trail = []
+    pendingHops = []
     guard !slots[joint.namespace.index].live.isEmpty else { return }
     if !connection.incoming.isEmpty {
       writeConnection(connection.incoming, joint.socket, joint.namespace)
@@ -56,7 +56,7 @@ extension Fabric {
   }
 
   /// Ends a splice after one socket has closed, and closes its counterpart.
-  mutating func part(_ id: SocketID, _ here: NamespaceID) {
+  mutating func unsplice(_ id: SocketID, _ here: NamespaceID) {
     guard let position = self[here].sockets.position(of: id),
       let joint = self[here].sockets[position].joint
     else { return }

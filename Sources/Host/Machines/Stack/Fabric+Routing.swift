@@ -3,9 +3,9 @@ import Wire
 
 extension Fabric {
   /// Records a routing decision, if frames are being observed.
-  mutating func note(_ decision: RouteDecision, _ here: NamespaceID) {
+  mutating func recordRoute(_ decision: RouteDecision, _ here: NamespaceID) {
     guard outbox.observesFrames else { return }
-    trail.append(.route(decision, device: self[here].deviceName(decision.route.device)))
+    pendingHops.append(.route(decision, device: self[here].deviceName(decision.route.device)))
   }
 
   /// The routing decision for a destination: the local table, then the longest prefix of the main

@@ -30,7 +30,7 @@ extension Fabric {
   package mutating func nameHolders(
     in here: NamespaceID, connections: [Socket], _ holder: (Socket) -> (number: Int, name: String)?
   ) {
-    wake(here)
+    materialize(here)
     for position in 0..<self[here].sockets.count {
       self[here].sockets[position].holder = holder(self[here].sockets[position])
     }
@@ -46,7 +46,7 @@ extension Fabric {
     _ service: SocketService, on port: UInt16, kind: Socket.Kind, in here: NamespaceID,
     address: IPv4Address = .any
   ) {
-    wake(here)
+    materialize(here)
     var socket = Socket(kind)
     socket.local = address
     socket.localPort = port
@@ -60,7 +60,7 @@ extension Fabric {
   package mutating func listen(
     for service: SocketService, on address: IPv4Address, _ port: UInt16, in here: NamespaceID
   ) -> Result<UInt16, Errno> {
-    wake(here)
+    materialize(here)
     if address != .any, self[here].localDevice(address) == nil { return .failure(.noSuchAddress) }
     if port != 0, isTaken(port, .listener, here) { return .failure(.addressInUse) }
     var socket = Socket(.listener)
@@ -90,7 +90,7 @@ extension Fabric {
   }
 
   /// Delivers a datagram, error or frame to the caller that is blocked on a socket, or queues it.
-  mutating func give(_ delivery: Delivery, to id: SocketID, _ here: NamespaceID) {
+  mutating func deliverToSocket(_ delivery: Delivery, to id: SocketID, _ here: NamespaceID) {
     guard let index = self[here].sockets.position(of: id) else { return }
     if let waiter = self[here].sockets[index].waiter {
       if self[here].sockets[index].isSelected {
@@ -143,9 +143,9 @@ extension Fabric {
     guard let index = self[here].sockets.position(of: id) else { return }
     self[here].sockets[index].isScheduled = false
     let socket = self[here].sockets[index]
-    if let joint = socket.joint { return passOn(id, joint, here) }
+    if let joint = socket.joint { return forwardSpliced(id, joint, here) }
     guard let service = socket.service else { return }
-    trail = []
+    pendingHops = []
     if socket.kind == .tcp { return serveConnection(id, service, here) }
     while let index = self[here].sockets.position(of: id),
       !self[here].sockets[index].queue.isEmpty
@@ -184,7 +184,7 @@ extension Fabric {
     let here = question.namespace
     guard !slots[here.index].live.isEmpty, let socket = self[here].sockets[key: question.socket]
     else { return false }
-    trail = []
+    pendingHops = []
     let request = question.request
     if question.isDatagram {
       var options = SendOptions()

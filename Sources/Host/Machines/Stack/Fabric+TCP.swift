@@ -5,17 +5,17 @@ import Wire
 extension Fabric {
   mutating func tcpInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
-    guard let outer = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
+    guard let outer = try? IPv4.View(packet.bytes, packet.networkOffset..<packet.bytes.count),
       let view = try? TCP.View(packet.bytes, outer.payload),
       view.isChecksumValid(from: outer.source, to: outer.destination)
     else { return drop(packet, here, .malformedTCP) }
     let segment = TCP.Segment(view)
     guard let id = tcpSocket(outer, segment, here), let socket = self[here].sockets[key: id] else {
       drop(packet, here, .noTCPListener(port: segment.destinationPort))
-      return refuse(segment, outer, here, lineage: packet.lineage)
+      return sendReset(segment, outer, here, lineage: packet.lineage)
     }
-    note(.delivered(.tcpSocket(owner: socket.ownerName)))
-    trail = []
+    recordHop(.delivered(.tcpSocket(owner: socket.ownerName)))
+    pendingHops = []
     if socket.kind == .listener {
       return listen(segment, outer, id, socket, here, lineage: packet.lineage)
     }
@@ -59,7 +59,7 @@ extension Fabric {
   }
 
   /// Sends a reset in reply to a segment that belongs to no connection (tcp_v4_send_reset).
-  mutating func refuse(
+  mutating func sendReset(
     _ segment: TCP.Segment, _ outer: IPv4.View, _ here: NamespaceID, lineage: UInt64
   ) {
     guard !segment.flags.contains(.reset) else { return }
@@ -88,7 +88,7 @@ extension Fabric {
   ) {
     guard segment.flags.isDisjoint(with: [.reset]) else { return }
     guard segment.flags.contains(.syn), !segment.flags.contains(.acknowledge) else {
-      return refuse(segment, outer, here, lineage: newLineage())
+      return sendReset(segment, outer, here, lineage: newLineage())
     }
     var child = Socket(.tcp)
     child.local = outer.destination
@@ -159,7 +159,7 @@ extension Fabric {
     _ segment: TCP.Segment, _ outer: IPv4.View, _ id: SocketID, _ here: NamespaceID
   ) {
     guard let connection = self[here].sockets[key: id]?.tcp else { return }
-    if connection.state == .synSent { return answerOfServer(segment, id, connection, here) }
+    if connection.state == .synSent { return processSynSent(segment, id, connection, here) }
     if connection.state == .timeWait, segment.flags.contains(.syn) {
       discard(id, here)
       if let listener = tcpSocket(outer, segment, here),
@@ -168,7 +168,7 @@ extension Fabric {
       {
         return listen(segment, outer, listener, socket, here, lineage: newLineage())
       }
-      return refuse(segment, outer, here, lineage: newLineage())
+      return sendReset(segment, outer, here, lineage: newLineage())
     }
     if segment.flags.contains(.reset) {
       let ahead = Int32(bitPattern: segment.sequence &- connection.receiveNext)
@@ -189,7 +189,7 @@ extension Fabric {
   }
 
   /// Handles a segment in the SYN-SENT state: a SYN-ACK or a reset.
-  mutating func answerOfServer(
+  mutating func processSynSent(
     _ segment: TCP.Segment, _ id: SocketID, _ connection: TCPConnection, _ here: NamespaceID
   ) {
     let acknowledgesSYN = segment.acknowledgement == connection.sendNext

@@ -72,7 +72,7 @@ extension Fabric {
     guard !segment.payload.isEmpty || isLast else { return }
     let skip = Int(Int32(bitPattern: connection.receiveNext &- segment.sequence))
     if skip < 0 {
-      update(id, here) { $0.early.append((segment.sequence, segment.payload, isLast)) }
+      update(id, here) { $0.outOfOrder.append((segment.sequence, segment.payload, isLast)) }
       return sendSegment(id, .acknowledge, here)
     }
     let length = segment.payload.count + (isLast ? 1 : 0)
@@ -84,14 +84,16 @@ extension Fabric {
       sendSegment(id, .reset, here)
       return discard(id, here)
     }
-    take(Array(segment.payload.dropFirst(skip)), isLast, id, here)
-    while let next = self[here].sockets[key: id]?.tcp?.early.first(where: {
+    appendReceived(Array(segment.payload.dropFirst(skip)), isLast, id, here)
+    while let next = self[here].sockets[key: id]?.tcp?.outOfOrder.first(where: {
       Int32(bitPattern: (self[here].sockets[key: id]?.tcp?.receiveNext ?? 0) &- $0.sequence) >= 0
     }) {
-      update(id, here) { $0.early.removeAll { $0.sequence == next.sequence } }
+      update(id, here) { $0.outOfOrder.removeAll { $0.sequence == next.sequence } }
       let skip = Int(
         Int32(bitPattern: (self[here].sockets[key: id]?.tcp?.receiveNext ?? 0) &- next.sequence))
-      if skip <= next.bytes.count { take(Array(next.bytes.dropFirst(skip)), next.isLast, id, here) }
+      if skip <= next.bytes.count {
+        appendReceived(Array(next.bytes.dropFirst(skip)), next.isLast, id, here)
+      }
     }
     // Every second full segment is acknowledged at once (RFC 5681, section 4.2).
     if connection.owesAcknowledgement, segment.payload.count >= connection.segmentSize - 12 {
@@ -102,7 +104,7 @@ extension Fabric {
   }
 
   /// Appends in-order bytes to the receive buffer. `isLast` is true if a FIN follows them.
-  mutating func take(
+  mutating func appendReceived(
     _ bytes: [UInt8], _ isLast: Bool, _ id: SocketID, _ here: NamespaceID
   ) {
     var isTimeWait = false

@@ -15,7 +15,7 @@ extension Fabric {
     var segment = TCP.Segment(from: socket.localPort, to: socket.remotePort, flags: flags)
     segment.sequence = sequence ?? (isSyn ? connection.initialSend : connection.sendNext)
     if flags.contains(.acknowledge) { segment.acknowledgement = connection.receiveNext }
-    let clock = UInt32(truncatingIfNeeded: moment.microseconds / 1000 &+ 3_600_000)
+    let clock = UInt32(truncatingIfNeeded: currentTime.microseconds / 1000 &+ 3_600_000)
     let size = ownSegmentSize(towards: remote, here)
     if isSyn {
       segment.options = [.maximumSegmentSize(UInt16(clamping: size))]
@@ -102,7 +102,7 @@ extension Fabric {
   /// Implements close(2): sends a FIN after the queued data, or a reset if received data is unread.
   mutating func closeConnection(_ id: SocketID, _ here: NamespaceID) {
     guard let connection = self[here].sockets[key: id]?.tcp else { return discard(id, here) }
-    part(id, here)
+    unsplice(id, here)
     if let index = self[here].sockets.position(of: id) {
       self[here].sockets[index].isOrphan = true
       self[here].sockets[index].service = nil
@@ -179,9 +179,9 @@ extension Fabric {
   /// Discards the oldest TIME-WAIT socket if there are more than `net.ipv4.tcp_max_tw_buckets`.
   private mutating func forgetOldest(_ here: NamespaceID) {
     let sockets = self[here].sockets
-    guard sockets.count > TCPConnection.mostWaiting else { return }
+    guard sockets.count > TCPConnection.timeWaitLimit else { return }
     let waiting = (0..<sockets.count).filter { sockets[$0].tcp?.state == .timeWait }
-    guard waiting.count > TCPConnection.mostWaiting, let oldest = waiting.first else { return }
+    guard waiting.count > TCPConnection.timeWaitLimit, let oldest = waiting.first else { return }
     discard(sockets.key(at: oldest), here)
   }
 
@@ -189,7 +189,7 @@ extension Fabric {
     _ here: NamespaceID, _ id: SocketID, _ timer: TCPTimer, _ generation: UInt32
   ) {
     guard let connection = self[here].sockets[key: id]?.tcp else { return }
-    trail = []
+    pendingHops = []
     switch timer {
     case .timeWait where connection.generation == generation: discard(id, here)
     case .delayedAcknowledgement
@@ -243,7 +243,7 @@ extension Fabric {
     } else {
       self[here].sockets[index].error = reason
     }
-    part(id, here)
+    unsplice(id, here)
     if socket.isOrphan || socket.service != nil { discard(id, here) }
   }
 
@@ -271,7 +271,7 @@ extension Fabric {
   }
 
   /// True if a read would not block: there is data, or the stream has ended.
-  func wakeableBytes(_ connection: TCPConnection) -> Bool {
+  func isReadable(_ connection: TCPConnection) -> Bool {
     !connection.incoming.isEmpty || connection.isFinReceived || connection.state == .closed
   }
 

@@ -11,7 +11,7 @@ extension Fabric {
       return dropSending(packet, interface, .tunQueueFull)
     }
     self[here].devices[interface.device]?.tun?.queue.append(packet)
-    trail = []
+    pendingHops = []
     wakeTun(interface)
   }
 
@@ -43,15 +43,15 @@ extension Fabric {
   /// flanneld (tun_to_udp).
   private mutating func relayOut(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
-    trail = []
+    pendingHops = []
     guard let socket = relaySocket(of: interface),
       let lease = self[here].flannel.flatMap({ lease(for: packet.destination, seenBy: $0) })
     else { return netUnreachable(about: packet, interface) }
     var bytes = packet.datagram
-    note(.lease(lease.subnet, lease.node))
+    recordHop(.lease(lease.subnet, lease.node))
     let before = packet.timeToLive
     let after = IPv4.decrementTimeToLive(&bytes, at: 0)
-    note(.timeToLive(from: before, to: after, by: .flanneld))
+    recordHop(.timeToLive(from: before, to: after, by: .flanneld))
     // flanneld sends no ICMP error for an expired TTL.
     guard after > 0 else { return drop(packet, here, .ttlExceededInFlanneld) }
     var options = SendOptions()
@@ -74,15 +74,15 @@ extension Fabric {
     guard packet.kind != IPv4.icmp, let deviceAddress = self[interface]?.primaryAddress else {
       return
     }
-    let quote = packet.datagram.prefix(Int(packet.bytes[packet.network] & 15) * 4 + 8)
+    let quote = packet.datagram.prefix(Int(packet.bytes[packet.networkOffset] & 15) * 4 + 8)
     var header = IPv4.Header(from: deviceAddress, to: packet.source, kind: IPv4.icmp)
     header.timeToLive = 8
     header.typeOfService = 0xC0
     header.identification = self[here].identification()
     let message = ICMP.Message(
       type: ICMP.unreachable, code: ICMP.netUnreachable, payload: Array(quote))
-    trail = []
-    note(.sent(.flanneldICMPError))
+    pendingHops = []
+    recordHop(.sent(.flanneldICMPError))
     receive(
       Packet(header.packet(message.bytes), network: 0, lineage: packet.lineage), at: interface)
   }
@@ -110,19 +110,19 @@ extension Fabric {
     let queue = socket.queue
     self[here].sockets[position].queue = []
     for case .datagram(let datagram) in queue {
-      trail = []
+      pendingHops = []
       guard (try? IPv4.View(datagram.bytes)) != nil else { continue }
       var bytes = datagram.bytes
-      note(.delivered(.program(name: "flanneld")))
+      recordHop(.delivered(.program(name: "flanneld")))
       let before = bytes[8]
       let after = IPv4.decrementTimeToLive(&bytes, at: 0)
-      note(.timeToLive(from: before, to: after, by: .flanneld))
+      recordHop(.timeToLive(from: before, to: after, by: .flanneld))
       let packet = Packet(bytes, network: 0, lineage: datagram.lineage)
       guard after > 0 else {
         drop(packet, here, .ttlExceededInFlanneld)
         continue
       }
-      note(.sent(.tunWrite(device: self[here].deviceName(interface.device))))
+      recordHop(.sent(.tunWrite(device: self[here].deviceName(interface.device))))
       receive(packet, at: interface)
     }
   }

@@ -5,20 +5,21 @@ import Wire
 extension Fabric {
   mutating func udpInput(_ packet: Packet, _ interface: InterfaceID) {
     let here = interface.namespace
-    guard let outer = try? IPv4.View(packet.bytes, packet.network..<packet.bytes.count),
+    guard let outer = try? IPv4.View(packet.bytes, packet.networkOffset..<packet.bytes.count),
       let view = try? UDP.View(packet.bytes, outer.payload),
       view.isChecksumValid(from: outer.source, to: outer.destination)
     else { return drop(packet, here, .malformedUDP) }
     if let id = udpSocket(outer, view, here) {
       let owner: String? = self[here].sockets[key: id]?.ownerName
-      note(.delivered(owner.map(Recipient.program) ?? .unknownSocket))
-      trail = self[here].sockets[key: id]?.relay != nil ? trail : []
-      return give(
+      recordHop(.delivered(owner.map(Recipient.program) ?? .unknownSocket))
+      pendingHops = self[here].sockets[key: id]?.relay != nil ? pendingHops : []
+      return deliverToSocket(
         .datagram(
           Datagram(
             source: outer.source, sourcePort: view.sourcePort, destination: outer.destination,
             timeToLive: outer.timeToLive, typeOfService: outer.typeOfService,
-            bytes: Array(view.bytes[view.payload]), at: moment, lineage: packet.lineage)), to: id,
+            bytes: Array(view.bytes[view.payload]), at: currentTime, lineage: packet.lineage)),
+        to: id,
         here)
     }
     if hasTunnelSocket(port: view.destinationPort, here) {
@@ -78,7 +79,7 @@ extension Fabric {
     guard let index = self[here].sockets.position(of: id) else { return }
     let socket = self[here].sockets[index]
     if let remote = socket.remote, remote != notice.quoted.destination { return }
-    if socket.options.reportsErrors { return give(.notice(notice), to: id, here) }
+    if socket.options.reportsErrors { return deliverToSocket(.notice(notice), to: id, here) }
     // Only "protocol unreachable" (2) and "port unreachable" are hard errors.
     guard socket.remote != nil, notice.type == ICMP.unreachable,
       [2, ICMP.portUnreachable].contains(notice.code)

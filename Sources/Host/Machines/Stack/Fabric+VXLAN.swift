@@ -19,7 +19,7 @@ extension Fabric {
     } else {
       return dropSending(packet, interface, .noFDBEntry(mac: target))
     }
-    note(.encapsulated(target, remote: remote))
+    recordHop(.encapsulated(target, remote: remote))
     count(interface, sent: packet.bytes.count)
     guard case .success(let decision) = lookup(remote, in: here) else {
       return dropSending(packet, interface, .noRoute(destination: remote))
@@ -50,10 +50,10 @@ extension Fabric {
   /// The outer UDP source port: a hash of the inner flow, so that a flow stays on one path
   /// (udp_flow_src_port).
   private func flowPort(_ packet: Packet, _ here: NamespaceID) -> UInt16 {
-    guard packet.isIPv4, packet.bytes.count >= packet.network + 20 else { return 32_768 }
+    guard packet.isIPv4, packet.bytes.count >= packet.networkOffset + 20 else { return 32_768 }
     let ends = [packet.source.bits, packet.destination.bits].sorted()
     var ports: UInt32 = 0
-    let at = packet.transport
+    let at = packet.transportOffset
     if [IPv4.udp, IPv4.tcp].contains(packet.kind), !packet.isFragment,
       packet.bytes.count >= at + 4
     {
@@ -106,12 +106,12 @@ extension Fabric {
         mac: source, target: .remote(outer.source), isPermanent: false, updated: now)
       self[interface]?.forwarding.set(source, entry)
     }
-    note(.decapsulated(by: self[interface.namespace].deviceName(interface.device)))
+    recordHop(.decapsulated(by: self[interface.namespace].deviceName(interface.device)))
     receive(inner, at: interface)
   }
 }
 
 extension Packet {
   /// The length of the frame without its Ethernet header.
-  fileprivate var ipFrameLength: Int { bytes.count - network }
+  fileprivate var ipFrameLength: Int { bytes.count - networkOffset }
 }

@@ -21,7 +21,7 @@ package struct ICMPNotice: Hashable, Sendable {
   package let type: UInt8
   package let code: UInt8
   package let mtu: Int
-  package let quoted: Quoted
+  package let quoted: QuotedPacket
   package let at: Instant
 }
 

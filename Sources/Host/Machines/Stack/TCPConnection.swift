@@ -34,7 +34,7 @@ package struct TCPConnection: Sendable {
   /// fabric.
   var session: SecureSession?
   /// Segments that arrived out of order. `isLast` marks a FIN.
-  var early: [(sequence: UInt32, bytes: [UInt8], isLast: Bool)] = []
+  var outOfOrder: [(sequence: UInt32, bytes: [UInt8], isLast: Bool)] = []
   var isFinQueued = false
   var isFinSent = false
   var isFinReceived = false
@@ -73,7 +73,7 @@ package struct TCPConnection: Sendable {
   static let timeWait: Int64 = 60_000_000
   /// `net.ipv4.tcp_max_tw_buckets`. It is lower than on a real machine, because each segment scans
   /// all sockets.
-  static let mostWaiting = 128
+  static let timeWaitLimit = 128
   /// `net.ipv4.tcp_syn_retries`.
   static let connectRetries = 6
   /// The number of SYN retries before exponential backoff starts (`tcp_syn_linear_timeouts`).

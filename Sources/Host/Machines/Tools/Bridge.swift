@@ -19,7 +19,7 @@ enum BridgeTool {
       return 0
     }
     if isCommand(object, "link") { return try link(&host, &words, hasDetails) }
-    try host.refuse(object, of: "bridge", isAbbreviated: true)
+    try host.exitIfUnsupported(object, of: "bridge", isAbbreviated: true)
     throw host.fail("Object \"\(object)\" is unknown, try \"bridge help\".", status: 255)
   }
 
@@ -45,7 +45,7 @@ enum BridgeTool {
       switch word {
       case "dev", "brport": only = try host.needDevice(try words.value(word, &host), view)
       case "br": bridge = try host.needDevice(try words.value(word, &host), view)
-      default: throw host.lacks("bridge fdb show " + word)
+      default: throw host.unsupported("bridge fdb show " + word)
       }
     }
     for (index, device) in view.space.devices.enumerated() {
@@ -200,7 +200,7 @@ enum BridgeTool {
     }
     guard let name else { throw host.fail("Device is a required argument.", status: 255) }
     _ = try host.needDevice(name, try host.view())
-    return try host.answer(
+    return try host.exitStatus(
       try host.change(.setPort(name, hairpin: hairpin, learning: learning, flood: flood)))
   }
 }

@@ -5,7 +5,7 @@ import Wire
 enum BridgeControl {
   static let tool = HostTool("brctl") { host throws(Interruption) in
     guard let verb = host.arguments.dropFirst().first else { throw host.fail(usage) }
-    try host.refuse(verb, of: "brctl")
+    try host.exitIfUnsupported(verb, of: "brctl")
     let operands: [String] = Array(host.arguments.dropFirst(2))
     switch (verb, operands.count) {
     case ("show", _): try show(operands, &host)
@@ -44,7 +44,7 @@ enum BridgeControl {
       throw host.fail("bridge \(name) doesn't exist; can't delete it")
     }
     if bridge.isUp { throw host.fail("bridge \(name) is still up; can't delete it") }
-    _ = try host.answer(host.change(.deleteDevice(name)))
+    _ = try host.exitStatus(host.change(.deleteDevice(name)))
   }
 
   private static func setPort(
@@ -63,7 +63,7 @@ enum BridgeControl {
     if !isAdded, port.port?.bridge != (try host.view().space.device(named: bridge)) {
       throw host.fail("device \(name) is not a port of \(bridge)")
     }
-    _ = try host.answer(host.change(.setMaster(name, isAdded ? bridge : nil)))
+    _ = try host.exitStatus(host.change(.setMaster(name, isAdded ? bridge : nil)))
   }
 
   private static func show(_ names: [String], _ host: inout HostSystem) throws(Interruption) {

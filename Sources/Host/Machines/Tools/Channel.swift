@@ -24,7 +24,7 @@ struct Channel {
 
   /// Sends the ClientHello and reads the server's first flight. `timeout` is in microseconds, for
   /// each read.
-  func greet(
+  func startHandshake(
     _ hello: ClientHello, timeout: Int64?, _ host: inout HostSystem
   ) throws(Interruption) -> Result<ServerFlight, Failure> {
     host.stages.failure = .closed
@@ -52,7 +52,7 @@ struct Channel {
   }
 
   /// Sends the client's final handshake messages. All later traffic is encrypted.
-  mutating func accept(
+  mutating func finishHandshake(
     _ flight: ServerFlight, presenting certificate: Certificate? = nil, _ host: inout HostSystem
   ) throws(Interruption) {
     var flight = flight
@@ -94,7 +94,7 @@ struct Channel {
   }
 
   mutating func close(_ host: inout HostSystem) throws(Interruption) {
-    if let farewell = session?.farewell() { _ = try host.send(socket, farewell) }
+    if let farewell = session?.closeNotify() { _ = try host.send(socket, farewell) }
     try host.close(socket)
   }
 }

@@ -56,7 +56,7 @@ struct Dig {
       {
         host.report(
           NetworkToolLimitations.differences[
-            "other DNS records of internet hosts", shownAs: "dig \(DNS.word(type)) \(name)"])
+            "other DNS records of internet hosts", shownAs: "dig \(DNS.mnemonic(type)) \(name)"])
       }
       let elapsed = (try host.now().microseconds - start.microseconds) / 1000
       if isShort {
@@ -92,7 +92,7 @@ struct Dig {
       } else if word.hasPrefix("+") {
         let option = String(word.prefix { $0 != "=" })
         let number = UInt8(word.dropFirst(option.count + 1)).map(Int.init)
-        try host.refuse(option, of: "dig")
+        try host.exitIfUnsupported(option, of: "dig")
         switch option {
         case "+time", "+timeout": timeoutSeconds = Int64(max(1, number ?? 5))
         case "+tries": tries = max(1, number ?? 3)
@@ -122,15 +122,15 @@ struct Dig {
         name = address.reverseName
         type = DNS.pointer
       } else if word == "-t", let next = words.popFirst() {
-        try host.refuse(next.uppercased(), of: "DNS record type")
+        try host.exitIfUnsupported(next.uppercased(), of: "DNS record type")
         type = DNS.type(named: next) ?? type
       } else if word == "-p" {
         port = words.popFirst().flatMap { UInt16($0) } ?? port
       } else if let kind = DNS.type(named: word) {
         type = kind
       } else if !["IN", "in", "-4"].contains(word), word != "-q" {
-        try host.refuse(word, of: "dig")
-        try host.refuse(word.uppercased(), of: "DNS record type")
+        try host.exitIfUnsupported(word, of: "dig")
+        try host.exitIfUnsupported(word.uppercased(), of: "DNS record type")
         if word.hasPrefix("-") { throw host.fail("Invalid option: \(word)", status: 1) }
         if name != "." { host.report(NetworkToolLimitations.differences["dig NAME NAME"]) }
         name = word.hasSuffix(".") && word.count > 1 ? String(word.dropLast()) : word
@@ -166,7 +166,7 @@ struct Dig {
     for (title, records, isShown) in sections where isShown && !records.isEmpty {
       if showsAll { host.print(";; \(title) SECTION:") }
       for record in records {
-        let fields = ["\(record.timeToLive)", "IN", DNS.word(record.data.type)]
+        let fields = ["\(record.timeToLive)", "IN", DNS.mnemonic(record.data.type)]
         host.print(
           Self.columns([record.name + "."] + fields, at: [24, 32, 40, 48])
             + Self.text(record.data))
@@ -187,7 +187,7 @@ struct Dig {
       + (answer.isRecursionAvailable ? " ra" : "")
     let additionalCount = answer.additional.count + (answer.extensionSize == nil ? 0 : 1)
     host.print(
-      ";; ->>HEADER<<- opcode: QUERY, status: \(answer.code.word), id: \(answer.identifier)\n;; flags: \(flags); QUERY: 1, ANSWER: \(answer.answers.count), AUTHORITY: \(answer.authorities.count), ADDITIONAL: \(additionalCount)"
+      ";; ->>HEADER<<- opcode: QUERY, status: \(answer.code.mnemonic), id: \(answer.identifier)\n;; flags: \(flags); QUERY: 1, ANSWER: \(answer.answers.count), AUTHORITY: \(answer.authorities.count), ADDITIONAL: \(additionalCount)"
     )
     if !answer.isRecursionAvailable {
       host.print(";; WARNING: recursion requested but not available")
@@ -198,7 +198,7 @@ struct Dig {
     }
     host.print(
       ";; QUESTION SECTION:\n" + Self.columns([";\(answer.name).", "IN"], at: [32, 40])
-        + DNS.word(answer.type) + "\n")
+        + DNS.mnemonic(answer.type) + "\n")
   }
 
   /// Pads each field to its column with tabs and then spaces, leaving at least one blank.

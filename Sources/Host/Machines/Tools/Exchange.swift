@@ -26,11 +26,13 @@ package enum Exchange {
     if words.last == secure {
       let hello = ClientHello(
         to: "", protocols: [], version: .tls13, isPadded: false, seed: try host.secretSeed())
-      guard case .success(let flight) = try channel.greet(hello, timeout: 60_000_000, &host) else {
+      guard
+        case .success(let flight) = try channel.startHandshake(hello, timeout: 60_000_000, &host)
+      else {
         try host.close(socket)
         return notSecure
       }
-      try channel.accept(flight, &host)
+      try channel.finishHandshake(flight, &host)
     }
     _ = try channel.send(bytes(host.input), &host)
     while case .bytes(let bytes) = try channel.receive(timeoutMicroseconds: 60_000_000, &host),

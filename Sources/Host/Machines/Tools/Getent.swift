@@ -11,7 +11,7 @@ enum Getent {
         "Usage: getent [OPTION...] database [key ...]\nGet entries from administrative database.",
         status: 1)
     }
-    try host.refuse(database, of: "getent")
+    try host.exitIfUnsupported(database, of: "getent")
     guard ["hosts", "ahosts", "ahostsv4"].contains(database) else {
       throw host.fail("Unknown database: \(database)", status: 1)
     }

@@ -19,7 +19,7 @@ struct HostLookup {
   private let timeoutSeconds: Int64
 
   private init(_ commandLine: Arguments, _ host: inout HostSystem) throws(Interruption) {
-    try host.refuse(commandLine["t"]?.uppercased(), of: "DNS record type")
+    try host.exitIfUnsupported(commandLine["t"]?.uppercased(), of: "DNS record type")
     type = commandLine["t"].flatMap(DNS.type)
     if let text = commandLine["t"], type == nil {
       throw host.fail("host: invalid type: \(text)\n", status: 2)
@@ -59,7 +59,7 @@ struct HostLookup {
     }
     guard answer.code == .noError else {
       let shown: String = answer.code == .nameError ? reverse ?? name : answer.name
-      host.print("Host \(shown) not found: \(answer.code.rawValue)(\(answer.code.word))")
+      host.print("Host \(shown) not found: \(answer.code.rawValue)(\(answer.code.mnemonic))")
       if answer.code == .nameError { host.reportIfOutside(name) }
       return 1
     }
@@ -70,7 +70,7 @@ struct HostLookup {
       host.reportIfOutside(target)
     }
     if answer.answers.isEmpty, type != nil || reverse != nil {
-      host.print("\(answer.name) has no \(DNS.word(kind)) record")
+      host.print("\(answer.name) has no \(DNS.mnemonic(kind)) record")
     }
     return 0
   }
@@ -80,7 +80,7 @@ struct HostLookup {
     case .address: "has address"
     case .alias: "is an alias for"
     case .pointer: "domain name pointer"
-    case .service, .authority: "has \(DNS.word(data.type)) record"
+    case .service, .authority: "has \(DNS.mnemonic(data.type)) record"
     }
   }
 }

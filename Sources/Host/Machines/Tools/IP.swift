@@ -22,7 +22,7 @@ enum IPTool {
         try host.enterNamespace(named: words.isEmpty ? "(null)" : words.removeFirst())
       case "a", "all": style.isForAll = true
       default:
-        try host.refuse("-" + name, of: "ip")
+        try host.exitIfUnsupported("-" + name, of: "ip")
         throw host.fail("Option \"\(word)\" is unknown, try \"ip -help\".", status: 255)
       }
     }
@@ -37,7 +37,7 @@ enum IPTool {
       ]
     if object == "help" { throw host.fail(usage, status: 255) }
     guard let found = objects.first(where: { $0.0.hasPrefix(object) }) else {
-      try host.refuse(object, of: "ip", isAbbreviated: true)
+      try host.exitIfUnsupported(object, of: "ip", isAbbreviated: true)
       throw host.fail("Object \"\(object)\" is unknown, try \"ip help\".", status: 1)
     }
     return try found.1(&host, words, style)
@@ -101,7 +101,7 @@ func isCommand(_ word: String?, _ names: String...) -> Bool {
 
 extension HostSystem {
   /// Exits with iproute2's message for a kernel error. Returns 0 if there is no error.
-  mutating func answer(_ reason: Errno?) throws(Interruption) -> Int32 {
+  mutating func exitStatus(_ reason: Errno?) throws(Interruption) -> Int32 {
     guard let reason else { return 0 }
     throw fail("RTNETLINK answers: \(reason.text)", status: 2)
   }

@@ -17,9 +17,9 @@ enum IPAddressCommand {
       if name == "dev" { name = words.next() }
       guard let name else { throw host.fail("Flush requires arguments.", status: 1) }
       _ = try host.needDevice(name, try host.view())
-      return try host.answer(try host.change(.flushAddresses(name)))
+      return try host.exitStatus(try host.change(.flushAddresses(name)))
     }
-    try host.refuse(verb, of: "ip address", isAbbreviated: true)
+    try host.exitIfUnsupported(verb, of: "ip address", isAbbreviated: true)
     throw host.fail("Command \"\(verb ?? "")\" is unknown, try \"ip address help\".", status: 255)
   }
 
@@ -116,11 +116,11 @@ enum IPAddressCommand {
     if verb == "delete" {
       let reason = try host.change(.deleteAddress(cidr, name))
       if reason == .noSuchAddress { throw host.fail("Error: ipv4: Address not found.", status: 2) }
-      return try host.answer(reason)
+      return try host.exitStatus(reason)
     }
     let reason = try host.change(.addAddress(cidr, name, scope))
     if reason == .exists, isCommand(verb, "change", "replace") { return 0 }
     if reason == .exists { throw host.fail("Error: ipv4: Address already assigned.", status: 2) }
-    return try host.answer(reason)
+    return try host.exitStatus(reason)
   }
 }

@@ -13,7 +13,7 @@ enum IPLinkCommand {
     if isCommand(verb, "set") { return try set(&host, &words) }
     if isCommand(verb, "add") { return try LinkAddition(&words, &host).apply(&host) }
     if isCommand(verb, "delete") { return try delete(&host, &words) }
-    try host.refuse(verb, of: "ip link", isAbbreviated: true)
+    try host.exitIfUnsupported(verb, of: "ip link", isAbbreviated: true)
     throw host.fail("Command \"\(verb ?? "")\" is unknown, try \"ip link help\".", status: 255)
   }
 
@@ -108,7 +108,9 @@ enum IPLinkCommand {
       case "nomaster": change = .setMaster(name, nil)
       case "name":
         let newName: String = try host.interfaceName(words.value(word, &host), after: word)
-        if let reason = try host.change(.rename(name, newName)) { return try host.answer(reason) }
+        if let reason = try host.change(.rename(name, newName)) {
+          return try host.exitStatus(reason)
+        }
         name = newName
         continue
       case "promisc": change = .setPromiscuous(name, try words.value(word, &host) == "on")
@@ -127,11 +129,11 @@ enum IPLinkCommand {
         change = .setPort(
           name, hairpin: try words.value(word, &host) == "on", learning: nil, flood: nil)
       default:
-        try host.refuse(word, of: "ip link set")
+        try host.exitIfUnsupported(word, of: "ip link set")
         throw host.fail(
           "Error: either \"dev\" is duplicate, or \"\(word)\" is a garbage.", status: 255)
       }
-      if let reason = try host.change(change) { return try host.answer(reason) }
+      if let reason = try host.change(change) { return try host.exitStatus(reason) }
     }
     return 0
   }
@@ -158,7 +160,7 @@ enum IPLinkCommand {
       throw host.fail("Not enough of information: \"dev\" argument is required.", status: 255)
     }
     _ = try host.needDevice(name, try host.view())
-    return try host.answer(try host.change(.deleteDevice(name)))
+    return try host.exitStatus(try host.change(.deleteDevice(name)))
   }
 
   /// The kernel moves the device before it makes the command's other changes.
@@ -169,14 +171,14 @@ enum IPLinkCommand {
     let target: NamedNamespace = try host.targetNamespace(word, view)
     let device: Device? = view.space.devices[try host.needDevice(name, view)]
     guard device?.isHandMade == true || device?.kind == .loopback || device?.kind == .bridge else {
-      throw host.lacks(NamespaceLimitations.builtInDevice)
+      throw host.unsupported(NamespaceLimitations.builtInDevice)
     }
     switch try host.change(.moveDevice(name, to: target.id)) {
     case .invalid?: throw host.fail("Error: The interface netns is immutable.", status: 2)
     case .exists?:
       throw host.fail(
         "Error: An interface with the same name exists in the target netns.", status: 2)
-    case let error: _ = try host.answer(error)
+    case let error: _ = try host.exitStatus(error)
     }
     host.namespace = target.id
   }

@@ -80,7 +80,7 @@ struct LinkText {
     if let port = device.port { text += "master \(view.space.deviceName(port.bridge)) " }
     text += "state \(state) "
     if withMode { text += "mode DEFAULT " }
-    return text + "group default qlen \(device.noQueueLength)"
+    return text + "group default qlen \(device.transmitQueueLength)"
   }
 
   var hardware: String {
@@ -102,7 +102,7 @@ struct LinkText {
       return " link-netns " + named.name
     }
     // In a flannel lab, the machines are named namespaces too.
-    if !key.contains("/"), !view.host.contains("/"), view.space.ownName == nil {
+    if !key.contains("/"), !view.host.contains("/"), view.space.netnsName == nil {
       return " link-netns " + key
     }
     return " link-netnsid \(view.peerNamespaces.firstIndex(of: key) ?? 0)"

@@ -17,10 +17,10 @@ enum IPNamespaceCommand {
     } else if isCommand(verb, "delete") {
       try delete(validated(name, &host), view, &host)
     } else if isCommand(verb, "identify") {
-      guard name == nil else { throw host.lacks(NamespaceLimitations.otherProcess) }
+      guard name == nil else { throw host.unsupported(NamespaceLimitations.otherProcess) }
       host.print(view.namedNamespaces.first { $0.id == view.space.id }?.name ?? "")
     } else {
-      try host.refuse(verb, of: "ip netns", isAbbreviated: true)
+      try host.exitIfUnsupported(verb, of: "ip netns", isAbbreviated: true)
       throw host.fail("Command \"\(verb)\" is unknown, try \"ip netns help\".", status: 255)
     }
     return 0
@@ -39,9 +39,9 @@ enum IPNamespaceCommand {
   private static func add(_ name: String, _ view: HostView, _ host: inout HostSystem)
     throws(Interruption)
   {
-    guard view.isOfMachine else { throw host.lacks(NamespaceLimitations.inContainer) }
+    guard view.isOfMachine else { throw host.unsupported(NamespaceLimitations.inContainer) }
     guard view.namedNamespaces.count < NamedNamespace.limit else {
-      throw host.lacks(NamespaceLimitations.tooMany)
+      throw host.unsupported(NamespaceLimitations.tooMany)
     }
     switch try host.change(.addNamespace(name)) {
     case nil: return
@@ -90,7 +90,7 @@ enum IPNamespaceCommand {
 
 extension HostView {
   /// False in a container, which has its own `/run/netns`.
-  var isOfMachine: Bool { space.id == root || space.ownName != nil }
+  var isOfMachine: Bool { space.id == root || space.netnsName != nil }
 
   func namedNamespace(_ name: String) -> NamedNamespace? {
     isOfMachine ? namedNamespaces.first { $0.name == name } : nil
@@ -126,7 +126,9 @@ extension HostSystem {
     if word == "1", view.isOfMachine {
       return NamedNamespace(name: word, id: view.root, key: view.machine)
     }
-    if Int(word) != nil || word.hasPrefix("/proc/") { throw lacks(NamespaceLimitations.byProcess) }
+    if Int(word) != nil || word.hasPrefix("/proc/") {
+      throw unsupported(NamespaceLimitations.byProcess)
+    }
     throw fail("Error: argument \"\(word)\" is wrong: Invalid \"netns\" value\n", status: 255)
   }
 }

@@ -15,7 +15,7 @@ enum IPNeighbourCommand {
     if isCommand(verb, "change", "chg") { return try change(&host, &words, .change) }
     if isCommand(verb, "delete") {
       let (address, name, _, _) = try parse(&host, &words)
-      return try host.answer(try host.change(.deleteNeighbour(address, name)))
+      return try host.exitStatus(try host.change(.deleteNeighbour(address, name)))
     }
     if isCommand(verb, "flush") {
       var name: String?
@@ -23,7 +23,7 @@ enum IPNeighbourCommand {
         if word == "dev" { name = try words.value(word, &host) }
       }
       if arguments.count == 1 { throw host.fail("Flush requires arguments.", status: 1) }
-      return try host.answer(try host.change(.flushNeighbours(name)))
+      return try host.exitStatus(try host.change(.flushNeighbours(name)))
     }
     if isCommand(verb, "get") {
       let (address, name, _, _) = try parse(&host, &words)
@@ -38,7 +38,7 @@ enum IPNeighbourCommand {
       host.print(text(entry, view, hidesDevice: false))
       return 0
     }
-    try host.refuse(verb, of: "ip neighbour", isAbbreviated: true)
+    try host.exitIfUnsupported(verb, of: "ip neighbour", isAbbreviated: true)
     throw host.fail("Command \"\(verb ?? "")\" is unknown, try \"ip neigh help\".", status: 255)
   }
 
@@ -120,7 +120,7 @@ enum IPNeighbourCommand {
     if mac == nil, mode == .add, ![.failed, .incomplete, .noarp].contains(state) {
       throw host.fail("Error: No link layer address given.", status: 2)
     }
-    return try host.answer(try host.change(.setNeighbour(address, name, mac, state, mode)))
+    return try host.exitStatus(try host.change(.setNeighbour(address, name, mac, state, mode)))
   }
 }
 

@@ -18,7 +18,7 @@ enum IPRouteCommand {
     if isCommand(verb, "prepend") { return try change(&host, &words, .prepend) }
     if isCommand(verb, "delete") { return try delete(&host, &words) }
     if isCommand(verb, "flush") { return try flush(&host, &words) }
-    try host.refuse(verb, of: "ip route", isAbbreviated: true)
+    try host.exitIfUnsupported(verb, of: "ip route", isAbbreviated: true)
     throw host.fail("Command \"\(verb)\" is unknown, try \"ip route help\".", status: 255)
   }
 
@@ -186,7 +186,7 @@ enum IPRouteCommand {
         route.kind = Route.Kind(rawValue: word) ?? .unicast
       case "unicast": continue
       default:
-        try host.refuse(word, of: "ip route add")
+        try host.exitIfUnsupported(word, of: "ip route add")
         guard let cidr = prefix(word), destination == nil else {
           let text =
             destination == nil
@@ -226,14 +226,14 @@ enum IPRouteCommand {
       throw host.fail("Error: Nexthop has invalid gateway.", status: 2)
     }
     if reason == .networkDown { throw host.fail("Error: Device for nexthop is not up.", status: 2) }
-    return try host.answer(reason)
+    return try host.exitStatus(reason)
   }
 
   private static func delete(
     _ host: inout HostSystem, _ words: inout Words
   ) throws(Interruption) -> Int32 {
     let (route, device, hasMetric) = try parse(&host, &words)
-    return try host.answer(
+    return try host.exitStatus(
       try host.change(
         .deleteRoute(
           route.destination, via: route.gateway, device: device,
@@ -246,14 +246,14 @@ enum IPRouteCommand {
     guard let word = words.next() else {
       throw host.fail("\"ip route flush\" requires arguments.", status: 255)
     }
-    if word == "cache" { return try host.answer(try host.change(.flushPathMTUs)) }
+    if word == "cache" { return try host.exitStatus(try host.change(.flushPathMTUs)) }
     if word == "dev" {
       let name = try words.value(word, &host)
       _ = try host.needDevice(name, try host.view())
-      return try host.answer(try host.change(.flushRoutes(device: name)))
+      return try host.exitStatus(try host.change(.flushRoutes(device: name)))
     }
     if word == "table", words.next() == "main" {
-      return try host.answer(try host.change(.flushRoutes(device: nil)))
+      return try host.exitStatus(try host.change(.flushRoutes(device: nil)))
     }
     guard let cidr = prefix(word) else {
       throw host.fail("Error: any valid prefix is expected rather than \"\(word)\".", status: 1)

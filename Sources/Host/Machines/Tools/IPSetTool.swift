@@ -78,7 +78,7 @@ enum IPSetTool {
       if isAdding { set.add(entry) } else { set.remove(entry) }
       filter.sets[name] = set
     default:
-      try host.refuse(command, of: "ipset")
+      try host.exitIfUnsupported(command, of: "ipset")
       throw problem(&host, "No command specified: unknown argument \(command)", status: 2)
     }
     _ = try host.change(.setNetfilter(filter))

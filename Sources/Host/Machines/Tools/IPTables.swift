@@ -48,7 +48,7 @@ struct IPTables {
       case "-x", "--exact": style.isExact = true
       case _ where word.hasPrefix("--lin") && "--line-numbers".hasPrefix(word):
         style.hasNumbers = true
-      case "-h", "--help", "-E": throw host.lacks("iptables " + word, status: 2)
+      case "-h", "--help", "-E": throw host.unsupported("iptables " + word, status: 2)
       case "-V", "--version":
         host.print("iptables v1.8.9 (nf_tables)")
         return 0
@@ -97,7 +97,7 @@ struct IPTables {
   ) throws(Interruption) -> Int32 {
     let view = try host.view()
     var filter = view.space.netfilter ?? Netfilter()
-    let tableIndex = filter.place(table)
+    let tableIndex = filter.ensureTable(table)
     let chain = operands.first
     if command == "-L" || command == "-S" {
       if let chain, filter.tables[tableIndex].position(chain) == nil {
@@ -113,15 +113,17 @@ struct IPTables {
       return 0
     }
     for (option, value) in zip(rest, rest.dropFirst()) {
-      if option == "-m" || option == "--match" { try host.refuse(value, of: "iptables -m") }
+      if option == "-m" || option == "--match" {
+        try host.exitIfUnsupported(value, of: "iptables -m")
+      }
       if option == "-j" || option == "--jump", filter.tables[tableIndex].position(value) == nil {
-        try host.refuse(value, of: "iptables -j")
+        try host.exitIfUnsupported(value, of: "iptables -j")
       }
     }
     do throws(RuleParser.Problem) {
       try change(&filter.tables[tableIndex], command, operands, rest)
     } catch {
-      if let note = error.limitation { throw host.lacks(note, status: error.status) }
+      if let note = error.limitation { throw host.unsupported(note, status: error.status) }
       if error.status == 1 { throw host.fail("iptables: \(error.text)", status: 1) }
       if error.status == 4 { throw host.fail(banner + error.text, status: 4) }
       throw problem(&host, error.text, status: error.status)
@@ -135,7 +137,7 @@ struct IPTables {
     {
       reportLimitations(of: rule, table: table, chain: chain, &host)
     }
-    filter.settle()
+    filter.updateTracking()
     _ = try host.change(.setNetfilter(filter))
     return 0
   }

@@ -67,7 +67,7 @@ enum IPTablesSave {
           throw RestoreProblem(
             text: "iptables-restore v1.8.9 (nf_tables): Table `\(name)' does not exist\n")
         }
-        tableIndex = filter.place(name)
+        tableIndex = filter.ensureTable(name)
         if !keeps, let tableIndex { filter.tables[tableIndex] = Netfilter.Table(name) }
         isCommitted = false
         continue
@@ -96,7 +96,7 @@ enum IPTablesSave {
       let count = input.split(separator: "\n", omittingEmptySubsequences: false).count
       throw RestoreProblem(text: "iptables-restore: COMMIT expected at line \(count)")
     }
-    filter.settle()
+    filter.updateTracking()
   }
 
   private static func apply(

@@ -26,7 +26,7 @@ enum InterfaceTool {
       if words.count > 1 {
         let isUp = words.dropFirst().first == "up"
         guard isUp || words.dropFirst().first == "down" else {
-          throw host.lacks("ifconfig " + words.joined(separator: " "))
+          throw host.unsupported("ifconfig " + words.joined(separator: " "))
         }
         return try IPLinkCommand.run(&host, ["set", name, isUp ? "up" : "down"], IPStyle())
       }

@@ -13,7 +13,7 @@ package enum KubeletProbe {
     let deadline = try host.now().microseconds + timeout
     let headers = Array(words.dropFirst(5))
     var path = words.count > 4 ? words[4] : nil
-    for _ in 0..<mostRedirects {
+    for _ in 0..<redirectLimit {
       let remaining = max(0, deadline - (try host.now().microseconds))
       guard let next = try check(address, port, remaining, path, headers, &host) else { return 0 }
       path = next
@@ -50,10 +50,10 @@ package enum KubeletProbe {
     case redirected(String)
   }
 
-  package static let mostRedirects: Int = 10
+  package static let redirectLimit: Int = 10
 
   package static func tooManyRedirects(_ path: String) -> String {
-    "Get \"\(path)\": stopped after \(mostRedirects) redirects"
+    "Get \"\(path)\": stopped after \(redirectLimit) redirects"
   }
 
   /// Each header is `Name: value`. It replaces the default of the same name, and an empty one

@@ -26,7 +26,7 @@ struct LinkAddition {
       throw host.fail("Not enough information: \"type\" argument is required", status: 255)
     }
     kind = try words.value("type", &host)
-    try host.refuse(kind, of: "ip link add type")
+    try host.exitIfUnsupported(kind, of: "ip link add type")
     switch kind {
     case "veth": try readPeer(&words, &host)
     case "vxlan": try readTunnel(&words, &host)
@@ -102,7 +102,7 @@ struct LinkAddition {
       case "l2miss", "l3miss", "noudpcsum":
         host.report(NetworkToolLimitations.skipped("ip link add " + word))
       case "df", "external", "gbp", "gpe", "group", "maxaddress", "proxy", "rsc", "srcport":
-        throw host.lacks("ip link add " + word)
+        throw host.unsupported("ip link add " + word)
       default: throw host.fail("vxlan: unknown command \"\(word)\"?\nUsage: ... vxlan id VNI")
       }
     }
@@ -154,7 +154,7 @@ struct LinkAddition {
       if error == .addressInUse {
         throw host.fail("Error: A VXLAN device with the specified VNI already exists.", status: 2)
       }
-      _ = try host.answer(error)
+      _ = try host.exitStatus(error)
     }
     return 0
   }

@@ -23,7 +23,7 @@ struct NameLookup {
       if let kind = ["-type=", "-query=", "-querytype=", "-q="].first(where: { word.hasPrefix($0) })
       {
         let text = String(word.dropFirst(kind.count))
-        try host.refuse(text.uppercased(), of: "DNS record type")
+        try host.exitIfUnsupported(text.uppercased(), of: "DNS record type")
         guard let found = DNS.type(named: text) else {
           throw host.fail("unknown query type: \(text)")
         }
@@ -31,11 +31,11 @@ struct NameLookup {
       } else if !word.hasPrefix("-") {
         names.append(word)
       } else {
-        try host.refuse(String(word.prefix { $0 != "=" }), of: "nslookup")
+        try host.exitIfUnsupported(String(word.prefix { $0 != "=" }), of: "nslookup")
       }
     }
     guard let name = names.first else {
-      if !isBusybox { throw host.lacks("nslookup without arguments (interactive mode)") }
+      if !isBusybox { throw host.unsupported("nslookup without arguments (interactive mode)") }
       throw host.fail("Usage: nslookup [-type=QUERY_TYPE] HOST [DNS_SERVER]")
     }
     guard case .text(let text) = try host.call(.read(path: "/etc/resolv.conf")) else {
@@ -95,7 +95,7 @@ struct NameLookup {
 
   private static func busyBox(_ answer: DNS.Message) -> String {
     guard answer.code == .noError else {
-      return "** server can't find \(answer.name): \(answer.code.word)\n"
+      return "** server can't find \(answer.name): \(answer.code.mnemonic)\n"
     }
     return (answer.isAuthoritative ? "" : "Non-authoritative answer:\n")
       + answer.answers.map { line($0, dot: "") + "\n" }.joined()
@@ -114,7 +114,7 @@ struct NameLookup {
       if answer.code == .nameError, index < names.count - 1 { continue }
       if address == nil { host.print("Server:\t\t\(server)\nAddress:\t\(server)#53\n") }
       guard answer.code == .noError else {
-        host.print("** server can't find \(self.name): \(answer.code.word)\n")
+        host.print("** server can't find \(self.name): \(answer.code.mnemonic)\n")
         if answer.code == .nameError { host.reportIfOutside(self.name) }
         return 1
       }
@@ -186,7 +186,7 @@ extension DNS {
     return known[name.uppercased()]
   }
 
-  package static func word(_ type: UInt16) -> String {
+  package static func mnemonic(_ type: UInt16) -> String {
     let words: [UInt16: String] = [
       address: "A", address6: "AAAA", service: "SRV", pointer: "PTR", alias: "CNAME",
       authority: "SOA",
@@ -196,7 +196,7 @@ extension DNS {
 }
 
 extension DNS.Code {
-  package var word: String {
+  package var mnemonic: String {
     switch self {
     case .noError: "NOERROR"
     case .formatError: "FORMERR"

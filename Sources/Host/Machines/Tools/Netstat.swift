@@ -41,7 +41,7 @@ enum Netstat {
         switch socket.kind {
         case .udp: ""
         case .listener: "LISTEN"
-        default: socket.tcp.map(word) ?? "CLOSED"
+        default: socket.tcp.map(stateName) ?? "CLOSED"
         }
       var line = isDatagram ? "udp   " : "tcp   "
       line += String(socket.tcp?.receiveQueue ?? 0).leftPadded(to: 6) + " "
@@ -59,7 +59,7 @@ enum Netstat {
   }
 
   /// A connection's state in netstat's spelling, such as `ESTABLISHED` for `ESTAB` in ss.
-  static func word(_ connection: TCPConnection) -> String {
+  static func stateName(_ connection: TCPConnection) -> String {
     let text = connection.state.rawValue
     return text == "ESTAB" ? "ESTABLISHED" : text.replacing("-", with: "_")
   }

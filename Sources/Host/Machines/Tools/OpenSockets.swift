@@ -11,7 +11,7 @@ enum OpenSockets {
       $0.hasPrefix("-") && $0.hasSuffix("i") ? [$0, ""] : [$0]
     }
     let commandLine = Arguments(words, flags: "Pnta", values: "i")
-    for word in words { try host.refuse(String(word.prefix(2)), of: "lsof") }
+    for word in words { try host.exitIfUnsupported(String(word.prefix(2)), of: "lsof") }
     if let problem = commandLine.problem { throw host.fail("lsof: \(problem)") }
     let filter = commandLine.operands.first ?? commandLine["i"] ?? ""
     let port = filter.split(separator: ":", omittingEmptySubsequences: false).last
@@ -37,7 +37,7 @@ enum OpenSockets {
         switch socket.kind {
         case .udp: ""
         case .listener: " (LISTEN)"
-        default: " (\(socket.tcp.map(Netstat.word) ?? "CLOSED"))"
+        default: " (\(socket.tcp.map(Netstat.stateName) ?? "CLOSED"))"
         }
       rows.append([
         String(holder.name.prefix(9)), "\(holder.number)", "root",

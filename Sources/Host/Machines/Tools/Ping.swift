@@ -290,8 +290,8 @@ struct Ping {
       let answer = try host.receive(
         socket, timeoutMicroseconds: wait.microseconds - now.microseconds)
       switch answer {
-      case .delivery(.datagram(let datagram)): try take(datagram, socket, &host)
-      case .delivery(.notice(let notice)): complain(notice, &host)
+      case .delivery(.datagram(let datagram)): try handleReply(datagram, socket, &host)
+      case .delivery(.notice(let notice)): handleError(notice, &host)
       case .failure(.interrupted, _):
         isInterrupted = true
         return

@@ -4,7 +4,7 @@ import Wire
 /// ping's output for replies and errors, and its final statistics.
 extension Ping {
   /// Records and prints an echo reply.
-  mutating func take(
+  mutating func handleReply(
     _ datagram: Datagram, _ socket: SocketID, _ host: inout HostSystem
   ) throws(Interruption) {
     guard let view = try? ICMP.View(datagram.bytes, 0..<datagram.bytes.count) else { return }
@@ -36,7 +36,7 @@ extension Ping {
   }
 
   /// Records and prints an ICMP error.
-  mutating func complain(_ notice: ICMPNotice, _ host: inout HostSystem) {
+  mutating func handleError(_ notice: ICMPNotice, _ host: inout HostSystem) {
     // BusyBox ignores ICMP errors.
     if isBusybox { return }
     errors += 1

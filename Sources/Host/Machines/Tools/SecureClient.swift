@@ -65,14 +65,14 @@ struct SecureClient {
       to: sniName, protocols: protocols, version: version, isPadded: false,
       seed: try host.secretSeed())
     var channel = Channel(socket)
-    switch try channel.greet(hello, timeout: 60_000_000, &host) {
+    switch try channel.startHandshake(hello, timeout: 60_000_000, &host) {
     case .failure(let failure):
       try host.close(socket)
       return printFailure(failure, hello, &host)
     case .success(let flight):
       if sniName.isEmpty { host.printError("Can't use SSL_get_servername") }
       let code = check(flight, at: try host.now().unixSeconds, &host)
-      try channel.accept(flight, &host)
+      try channel.finishHandshake(flight, &host)
       show(flight, hello, code, &host)
     }
     let input = host.input.trimmed

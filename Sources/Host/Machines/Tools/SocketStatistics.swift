@@ -8,7 +8,7 @@ enum SocketStatistics {
     let commandLine = Arguments(
       host.arguments.dropFirst().filter { !$0.hasPrefix("--") }, flags: "ltuanpeioH4swx")
     if !commandLine.operands.isEmpty {
-      throw host.lacks("ss " + commandLine.operands.joined(separator: " "))
+      throw host.unsupported("ss " + commandLine.operands.joined(separator: " "))
     }
     let view = try host.view()
     let wantsTCP = commandLine.has("t") || !commandLine.has("u")

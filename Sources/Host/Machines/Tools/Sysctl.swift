@@ -62,7 +62,7 @@ enum SysctlTool {
   /// Prints the error for an unknown parameter, or a note if a real kernel may have it.
   private static func complain(_ host: inout HostSystem, _ name: String) {
     if NetworkNamespace.otherSettings.contains(where: { name.hasPrefix($0) }) {
-      _ = host.lacks("sysctl " + name)
+      _ = host.unsupported("sysctl " + name)
       return
     }
     let path = name.replacing(".", with: "/")

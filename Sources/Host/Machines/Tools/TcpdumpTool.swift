@@ -39,7 +39,7 @@ struct TcpdumpTool {
         }
       }
       if hasOtherValue || unsupportedKeywords.contains(where: { expression.contains($0) }) {
-        throw host.lacks("tcpdump '\(expression)'")
+        throw host.unsupported("tcpdump '\(expression)'")
       }
       throw host.fail("tcpdump: can't parse filter expression: syntax error", status: 1)
     }

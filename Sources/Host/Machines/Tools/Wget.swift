@@ -39,7 +39,7 @@ struct Wget {
     for _ in 0..<16 {
       let answer = try wget.fetch(&host)
       try answer.requireSimulated(by: "wget", &host)
-      guard (300..<400).contains(answer.status), let location = answer.place else {
+      guard (300..<400).contains(answer.status), let location = answer.location else {
         return try wget.keep(answer, fileExists: fileExists, &host)
       }
       wget.parts = Curl.split(location.hasPrefix("/") ? wget.parts.origin + location : location)
@@ -163,10 +163,10 @@ struct Wget {
     }
     let hello = ClientHello(
       to: parts.host, protocols: [], version: .tls12, seed: try host.secretSeed())
-    switch try channel.greet(hello, timeout: timeout, &host) {
+    switch try channel.startHandshake(hello, timeout: timeout, &host) {
     case .success(let flight):
       if verifies, isGNU { try verify(flight.certificates, &host) }
-      try channel.accept(flight, &host)
+      try channel.finishHandshake(flight, &host)
     case .failure(.alert(let number)):
       throw host.fail(
         "wget: got bad TLS record (len:2) while expecting handshake record: alert \(number)",

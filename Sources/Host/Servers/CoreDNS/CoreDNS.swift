@@ -27,7 +27,7 @@ package struct CoreDNS: Server {
     }
   }
 
-  package static var remembers: Bool { true }
+  package static var isStateful: Bool { true }
   package func opensFiles(at seconds: Int64) -> Bool { isReloadDue(at: seconds) }
 
   /// The Corefile for a pod that has none, so that a lesson can add cluster DNS with one
@@ -67,7 +67,7 @@ package struct CoreDNS: Server {
     } else {
       host.print(
         "loading Caddyfile via flag: open \(path): no such file or directory", isError: true)
-      host.miss(FilePath.absolute(path, in: host.folder))
+      host.failToOpen(FilePath.absolute(path, in: host.folder))
       throw .exit(1)
     }
     do throws(CorefileError) { corefile = try Self.load(text, path, &host) } catch {
@@ -75,7 +75,9 @@ package struct CoreDNS: Server {
       host.reject(file: path, error.text)
       throw .exit(1)
     }
-    for port in corefile.servers.map(\.port) + corefile.pages.map(\.port) { _ = host.listen(port) }
+    for port in corefile.servers.map(\.port) + corefile.httpEndpoints.map(\.port) {
+      _ = host.listen(port)
+    }
     for server in corefile.servers { host.print("\(server.zone).:\(server.port)") }
     host.print(version)
     try detectLoop(&host)
@@ -152,7 +154,7 @@ package struct CoreDNS: Server {
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
     if isReloadDue(at: host.time.seconds) { try reload(&host) }
-    guard let page = corefile.pages.first(where: { $0.port == request.port }) else {
+    guard let page = corefile.httpEndpoints.first(where: { $0.port == request.port }) else {
       return .bytes([], closes: true)
     }
     var endpoint = Endpoint(path: page.path)
@@ -161,7 +163,7 @@ package struct CoreDNS: Server {
 
   package func passes(_ probe: HealthProbe, at seconds: Int64) -> Bool {
     guard !probe.isSecure, !isReloadDue(at: seconds) else { return false }
-    let page = corefile.pages.first { $0.port == probe.port }
+    let page = corefile.httpEndpoints.first { $0.port == probe.port }
     return page?.path == probe.path && CorefileLimitations.endpoints[probe.path] == nil
   }
 

@@ -58,7 +58,7 @@ extension Corefile {
     let configuredPort = directive.arguments.first?.split(separator: ":").last.flatMap {
       UInt16($0)
     }
-    pages.append((configuredPort ?? port, path))
+    httpEndpoints.append((configuredPort ?? port, path))
   }
 
   private func zones(_ words: some Collection<String>, or fallback: String) -> [String] {

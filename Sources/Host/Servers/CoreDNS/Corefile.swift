@@ -64,7 +64,7 @@ package struct Corefile: Sendable {
 
   package internal(set) var servers: [Server] = []
   /// The HTTP endpoints of `health`, `ready` and `prometheus`.
-  var pages: [(port: UInt16, path: String)] = []
+  var httpEndpoints: [(port: UInt16, path: String)] = []
   /// Nil without the `reload` plugin.
   var reloadSeconds: Int64?
   var limitations: [Limitation] = []

@@ -12,7 +12,7 @@ extension HTTPHandler {
   ) throws(ServerHalt) -> ServerAnswer {
     let isHTTP2 = request.session?.application == "h2"
     switch isHTTP2 ? HTTPRequest.readHTTP2(request.bytes) : HTTPRequest.read(request.bytes) {
-    case .incomplete: return .more
+    case .incomplete: return .incomplete
     case .malformed:
       return .bytes(HTTPResponse(400, "400 Bad Request\n").bytes(), closes: true)
     case .request(let parsed, _):

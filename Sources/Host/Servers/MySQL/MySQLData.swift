@@ -31,8 +31,8 @@ struct MySQLData: Hashable, Sendable {
 
   /// True if a real server's result could depend on privileges, which are not simulated. That is
   /// never so for root, or for the image's user within its own database.
-  func dependsOnPrivileges(_ query: MySQLMessage.Question) -> Bool {
-    let words: [SQLWord] = SQLWord.read(query.text, isMySQL: true) ?? []
+  func dependsOnPrivileges(_ query: MySQLMessage.Query) -> Bool {
+    let words: [SQLToken] = SQLToken.read(query.text, isMySQL: true) ?? []
     if query.user == "root" { return false }
     let userDatabase: String? = users.dropFirst().first?.name == query.user ? databases.first : nil
     let keywords: [Substring] =
@@ -51,7 +51,7 @@ struct MySQLData: Hashable, Sendable {
   mutating func run(
     _ statement: String, _ session: inout Session
   ) throws(MySQLProblem) -> SQLDatabase.Result {
-    guard let words = SQLWord.read(statement, isMySQL: true) else {
+    guard let words = SQLToken.read(statement, isMySQL: true) else {
       throw .syntax(near: statement.trimmed)
     }
     var reader = SQLReader(words)
@@ -75,23 +75,23 @@ struct MySQLData: Hashable, Sendable {
 
   /// Runs a statement about databases, users or the schema. Returns nil for any other statement.
   private mutating func runAdministrative(
-    _ reader: inout SQLReader, _ words: [SQLWord], _ session: inout Session
+    _ reader: inout SQLReader, _ words: [SQLToken], _ session: inout Session
   ) throws(SQLProblem) -> SQLDatabase.Result? {
-    if reader.takes("use") {
+    if reader.consume("use") {
       let name = try reader.name()
       guard has(name) else { throw SQLProblem(name, code: "1049") }
       session.database = name
       return SQLDatabase.Result(tag: "USE \(name)")
     }
-    if reader.takes("create", "database") || reader.takes("create", "schema") {
-      let mayExist = reader.takes("if", "not", "exists")
+    if reader.consume("create", "database") || reader.consume("create", "schema") {
+      let mayExist = reader.consume("if", "not", "exists")
       let name = try reader.name()
       if has(name), !mayExist { throw SQLProblem(name, code: "1007") }
       if !has(name) { databases.append(name) }
       return SQLDatabase.Result(tag: "CREATE DATABASE 1")
     }
-    if reader.takes("drop", "database") || reader.takes("drop", "schema") {
-      let mayBeMissing = reader.takes("if", "exists")
+    if reader.consume("drop", "database") || reader.consume("drop", "schema") {
+      let mayBeMissing = reader.consume("if", "exists")
       let name = try reader.name()
       guard databases.contains(name) || mayBeMissing else { throw SQLProblem(name, code: "1008") }
       let count = tables.remove(prefix: name + ".")
@@ -99,18 +99,21 @@ struct MySQLData: Hashable, Sendable {
       if session.database == name { session.database = "" }
       return SQLDatabase.Result(tag: "DROP DATABASE \(count)")
     }
-    if reader.takes("show", "databases") || reader.takes("show", "schemas") {
+    if reader.consume("show", "databases") || reader.consume("show", "schemas") {
       return Self.list("Database", (databases + Self.systemDatabases).sortedByBytes())
     }
-    if reader.takes("show", "tables") {
-      let name = reader.takes("from") || reader.takes("in") ? try reader.name() : session.database
+    if reader.consume("show", "tables") {
+      let name =
+        reader.consume("from") || reader.consume("in") ? try reader.name() : session.database
       guard !name.isEmpty else { throw SQLProblem("No database selected", code: "3D000") }
       guard has(name) else { throw SQLProblem(name, code: "1049") }
       let found = tables.tables.map(\.name).filter { $0.hasPrefix(name + ".") }
       return Self.list(
         "Tables_in_\(name)", found.map { String($0.dropFirst(name.count + 1)) }.sortedByBytes())
     }
-    if reader.takes("describe") || reader.takes("desc") || reader.takes("show", "columns", "from") {
+    if reader.consume("describe") || reader.consume("desc")
+      || reader.consume("show", "columns", "from")
+    {
       return try describe(&reader, session)
     }
     if let result = try runForUsers(words) { return result }
@@ -146,7 +149,7 @@ struct MySQLData: Hashable, Sendable {
 
   /// Runs statements such as `CREATE USER 'app'@'%' IDENTIFIED BY 'secret'`. Privileges are
   /// ignored.
-  private mutating func runForUsers(_ words: [SQLWord]) throws(SQLProblem) -> SQLDatabase.Result? {
+  private mutating func runForUsers(_ words: [SQLToken]) throws(SQLProblem) -> SQLDatabase.Result? {
     let texts = words.map { $0.text.lowercased() }
     guard texts.count > 1 else { return nil }
     if texts[0] == "grant" || texts[0] == "revoke" || texts[0] == "flush" {

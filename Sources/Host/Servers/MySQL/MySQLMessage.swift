@@ -1,7 +1,7 @@
 /// Packets of MySQL's protocol: a three-byte length, a sequence number, and the payload.
 package enum MySQLMessage {
   /// A client's login and the statements that it sends.
-  package struct Question: Hashable, Sendable {
+  package struct Query: Hashable, Sendable {
     package let user: String
     package let password: String
     package let database: String
@@ -39,7 +39,7 @@ package enum MySQLMessage {
   }
 
   /// A statement's result, as a client reads it.
-  package enum Answer: Sendable {
+  package enum Response: Sendable {
     case failure(number: Int, state: String, text: String)
     case done(rows: Int)
     case table(columns: [(name: String, isNumber: Bool)], rows: [[String?]])
@@ -122,8 +122,8 @@ package enum MySQLMessage {
   }
 
   /// The server's response to each statement, up to the first that failed.
-  package static func answers(in bytes: [UInt8]) -> [Answer] {
-    var answers: [Answer] = []
+  package static func answers(in bytes: [UInt8]) -> [Response] {
+    var answers: [Response] = []
     var rest: ArraySlice<UInt8> = bytes[...]
     while let (body, more) = packet(rest) {
       rest = more

@@ -10,7 +10,7 @@ package struct IngressNginx: Server {
   private var text = ""
   private var nginx: Nginx?
 
-  package static var remembers: Bool { true }
+  package static var isStateful: Bool { true }
   package var memory: Int64 { 90 << 20 }
 
   package init(_ host: inout ServerHost) throws(ServerHalt) {

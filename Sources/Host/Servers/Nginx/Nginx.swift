@@ -15,7 +15,7 @@ struct Nginx: Server {
   private(set) var workerGeneration = 0
   private(set) var resolvedNames: [String: [String]] = [:]
 
-  package static var remembers: Bool { true }
+  package static var isStateful: Bool { true }
   package var memory: Int64 { 5 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
@@ -36,7 +36,7 @@ struct Nginx: Server {
         path, files: host.files, globals: options.directives)
     } catch {
       if let file = error.unreadable {
-        host.miss(file)
+        host.failToOpen(file)
       } else if error.file == NginxParser.commandLine {
         host.failure = .rejected(flag: "-g", error.message)
       } else {
@@ -72,7 +72,7 @@ struct Nginx: Server {
       guard let port = UInt16(exactly: listen.port), !host.listen(port, on: listen.address) else {
         continue
       }
-      let problem = NginxProblem("bind() to \(listen.place) failed (98: Address already in use)")
+      let problem = NginxProblem("bind() to \(listen.endpoint) failed (98: Address already in use)")
       for _ in 0..<5 { Self.report(problem, options, &host) }
       Self.report(NginxProblem("still could not bind()"), options, &host)
       host.failure = .bind(port)
@@ -165,7 +165,7 @@ struct Nginx: Server {
 
   var workerUser: Int64 { worker?.user ?? 101 }
 
-  func titles(_ arguments: [String]) -> [String] {
+  func processTitles(_ arguments: [String]) -> [String] {
     ["nginx: master process " + arguments.joined(separator: " "), "nginx: worker process"]
   }
 
@@ -190,7 +190,7 @@ struct Nginx: Server {
     let parsed: HTTPRequest
     let isHTTP2 = request.session?.application == "h2"
     switch isHTTP2 ? HTTPRequest.readHTTP2(request.bytes) : HTTPRequest.read(request.bytes) {
-    case .incomplete: return .more
+    case .incomplete: return .incomplete
     case .malformed: parsed = .malformed
     case .request(let read, _): parsed = read
     }
@@ -295,7 +295,7 @@ extension NginxBackendAnswer {
     case .unreachable: self = .timeout(whileConnecting: true)
     case .unknownName: self = .unknownHost
     case .notSecure: self = .notSecure
-    case .noRoom: self = .noConnection
+    case .tooManyConnections: self = .noConnection
     }
   }
 }
@@ -305,7 +305,7 @@ extension Nginx: FileReadingServer {
     let roots: [String] = configuration.servers.flatMap {
       [$0.settings] + $0.locations.map(\.settings)
     }
-    .flatMap { $0["root"] + $0["alias"] }.compactMap(\.place.arguments.first)
+    .flatMap { $0["root"] + $0["alias"] }.compactMap(\.source.arguments.first)
     return [
       .configuration(
         configuration.files.filter { !$0.hasSuffix("/mime.types") }, folders: ["/etc/nginx"]),

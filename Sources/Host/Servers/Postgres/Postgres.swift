@@ -17,7 +17,7 @@ struct Postgres: DatabaseServer {
   private var isRestored: Bool = false
   private var sessions: [UInt64: (user: String, database: String, isAdmitted: Bool)] = [:]
 
-  static var remembers: Bool { true }
+  static var isStateful: Bool { true }
   var memory: Int64 { 40 << 20 }
   var catalog: DatabaseCatalog {
     DatabaseCatalog(
@@ -38,21 +38,21 @@ struct Postgres: DatabaseServer {
     let file = host.variables["POSTGRES_PASSWORD_FILE"].flatMap { try? host.read($0) }
     password = host.variables["POSTGRES_PASSWORD"] ?? file?.trimmingNewlines ?? ""
     trustsAll = host.variables["POSTGRES_HOST_AUTH_METHOD"] == "trust"
-    account = host.stepDown(to: "postgres", owning: folder)
+    account = host.dropPrivileges(to: "postgres", owning: folder)
     if host.user == 0, host.files.account("postgres") != nil {
       host.print(
-        host.isFromScript
+        host.isFromEntrypoint
           ? "error: failed switching to 'postgres': operation not permitted" : Self.refusesRoot,
         isError: true)
       host.failure = .setting(
         .arguments,
         Text(
-          "runs PostgreSQL as root, which it refuses, and \(host.isFromScript ? "the image's entrypoint may not switch users" : "the command bypasses the image's entrypoint, which switches users")",
-          "以 root 运行 PostgreSQL 而被拒绝，\(host.isFromScript ? "镜像的入口脚本又缺少切换用户所需的 capabilities" : "该命令绕过了负责切换用户的入口脚本")"
+          "runs PostgreSQL as root, which it refuses, and \(host.isFromEntrypoint ? "the image's entrypoint may not switch users" : "the command bypasses the image's entrypoint, which switches users")",
+          "以 root 运行 PostgreSQL 而被拒绝，\(host.isFromEntrypoint ? "镜像的入口脚本又缺少切换用户所需的 capabilities" : "该命令绕过了负责切换用户的入口脚本")"
         ),
         fix: Text(
-          "\(host.isFromScript ? "Add the capabilities SETUID and SETGID" : "Pass only arguments"), or run it as the user postgres",
-          "\(host.isFromScript ? "加上 SETUID 和 SETGID" : "只传参数")，或以 postgres 用户运行"))
+          "\(host.isFromEntrypoint ? "Add the capabilities SETUID and SETGID" : "Pass only arguments"), or run it as the user postgres",
+          "\(host.isFromEntrypoint ? "加上 SETUID 和 SETGID" : "只传参数")，或以 postgres 用户运行"))
       throw .exit(1)
     }
     if host.files.entry(at: folder + "/PG_VERSION") == nil {
@@ -81,7 +81,7 @@ struct Postgres: DatabaseServer {
   /// From version 18 on, the entrypoint script refuses to ignore data or a mount where older images kept theirs.
   private func refuseOlderLayout(_ host: inout ServerHost) throws(ServerHalt) {
     let home: String = "/var/lib/postgresql"
-    guard host.isFromScript, folder == "\(home)/\(major)/docker" else { return }
+    guard host.isFromEntrypoint, folder == "\(home)/\(major)/docker" else { return }
     var found: [String] =
       ([home, home + "/data"] + host.files.list(home).map { "\(home)/\($0)/docker" })
       .filter { host.files.entry(at: $0 + "/PG_VERSION") != nil }
@@ -173,7 +173,7 @@ struct Postgres: DatabaseServer {
       if let path = host.variables["POSTGRES_PASSWORD_FILE"],
         host.files.entry(at: path)?.isFolder != false
       {
-        host.miss(path)
+        host.failToOpen(path)
       }
       throw .exit(1)
     }
@@ -268,7 +268,7 @@ struct Postgres: DatabaseServer {
     while !rest.isEmpty {
       let isNew = sessions[request.connection] == nil
       guard let (kind, body, more) = PostgresMessages.read(rest, isFirst: isNew) else {
-        return .more
+        return .incomplete
       }
       rest = more
       if isNew {

@@ -12,7 +12,7 @@ struct Agnhost: HTTPHandler {
   private let mode: Mode
   private let start: Int64
 
-  static var remembers: Bool { true }
+  static var isStateful: Bool { true }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
     start = host.time.seconds

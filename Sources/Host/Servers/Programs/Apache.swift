@@ -100,7 +100,7 @@ struct Apache: HTTPHandler {
     case "-t", "configtest":
       guard host.files.entry(at: root)?.isFolder == true else {
         host.print("DocumentRoot '\(root)' is not a directory, or is not readable", isError: true)
-        host.miss(root)
+        host.failToOpen(root)
         throw .exit(1)
       }
       host.print("Syntax OK", isError: true)
@@ -126,7 +126,7 @@ struct Apache: HTTPHandler {
 
   var workerUser: Int64 { worker?.user ?? 33 }
 
-  func titles(_ arguments: [String]) -> [String] {
+  func processTitles(_ arguments: [String]) -> [String] {
     Array(repeating: (system == "Debian" ? "apache2" : "httpd") + " -DFOREGROUND", count: 2)
   }
 

@@ -11,7 +11,7 @@ struct BusyboxHTTPD: HTTPHandler {
   var memory: Int64 { 1 << 19 }
 
   func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
-    try host.takeUnhandled(signal)
+    try host.applyDefaultAction(signal)
   }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
@@ -45,7 +45,7 @@ struct BusyboxHTTPD: HTTPHandler {
       }
     }
     guard host.files.entry(at: root)?.isFolder == true else {
-      host.miss(root)
+      host.failToOpen(root)
       throw fail("can't change directory to '\(root)': No such file or directory")
     }
     guard let port = address.split(separator: ":").last.flatMap({ UInt16($0) }), port > 0 else {

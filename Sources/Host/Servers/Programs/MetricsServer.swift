@@ -7,9 +7,9 @@ package struct MetricsServer: HTTPHandler {
   /// True if it accepts the kubelets' self-signed certificates (`--kubelet-insecure-tls`).
   package let trustsAnyKubelet: Bool
   /// The number of consecutive scrapes that returned metrics.
-  package private(set) var looks = 0
+  package private(set) var successfulScrapes = 0
 
-  package static var remembers: Bool { true }
+  package static var isStateful: Bool { true }
   package func opensFiles(at seconds: Int64) -> Bool { false }
   package static var servesCluster: Bool { true }
   package var memory: Int64 { 18 << 20 }
@@ -48,10 +48,12 @@ package struct MetricsServer: HTTPHandler {
   }
 
   /// Records a scrape of all kubelets, successful or not.
-  package mutating func look(hasFound: Bool) { looks = hasFound ? looks + 1 : 0 }
+  package mutating func recordScrape(hasFound: Bool) {
+    successfulScrapes = hasFound ? successfulScrapes + 1 : 0
+  }
 
   /// CPU usage is the difference of two samples, so there is none before the second scrape.
-  private var hasMetrics: Bool { looks > 1 }
+  private var hasMetrics: Bool { successfulScrapes > 1 }
 
   package func passes(_ probe: HealthProbe, at seconds: Int64) -> Bool {
     probe.path == "/livez" || probe.path == "/readyz" && hasMetrics

@@ -6,7 +6,7 @@ import Tree
 /// requires a password setting. Each database has a folder, but all data is stored as SQL
 /// statements in `ibdata1`.
 struct MySQL: DatabaseServer, LockingServer {
-  static var remembers: Bool { true }
+  static var isStateful: Bool { true }
 
   static let dataFolder: String = "/var/lib/mysql"
   /// InnoDB retries the lock once a second, up to this many times.
@@ -59,7 +59,7 @@ struct MySQL: DatabaseServer, LockingServer {
         host.ignoredVariable = name
       }
     }
-    account = host.stepDown(to: "mysql", owning: Self.dataFolder)
+    account = host.dropPrivileges(to: "mysql", owning: Self.dataFolder)
     try host.isDataLocked ? waitForLock(&host) : listen(&host)
   }
 
@@ -225,7 +225,7 @@ struct MySQL: DatabaseServer, LockingServer {
   mutating func answer(
     _ request: ServerRequest, _ host: inout ServerHost
   ) throws(ServerHalt) -> ServerAnswer {
-    guard let query = MySQLMessage.Question(request.bytes) else {
+    guard let query = MySQLMessage.Query(request.bytes) else {
       // A client that only checks whether the server is up gets the greeting.
       return .bytes(MySQLMessage.greeting(version), closes: true)
     }

@@ -6,7 +6,7 @@ import Wire
 struct NodeServer: HTTPHandler {
   private var script: ScriptServer
 
-  static var remembers: Bool { true }
+  static var isStateful: Bool { true }
   var memory: Int64 { 40 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
@@ -43,7 +43,7 @@ struct NodeServer: HTTPHandler {
       host.print(
         "node:internal/modules/cjs/loader:1228\n  throw err;\n  ^\n\nError: Cannot find module '\(scriptPath)'\n\nNode.js v\(version)",
         isError: true)
-      host.miss(scriptPath)
+      host.failToOpen(scriptPath)
       throw .exit(1)
     }
     script = try ScriptServer(

@@ -8,14 +8,14 @@ import Wire
 /// `uvicorn` or `gunicorn`.
 struct PythonServer: HTTPHandler {
   private enum Mode {
-    case folder(PythonFolder)
+    case folder(PythonFileServer)
     case script(ScriptServer)
   }
 
   private var mode: Mode
   private let version: String
 
-  static var remembers: Bool { true }
+  static var isStateful: Bool { true }
   var memory: Int64 { 24 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
@@ -47,7 +47,7 @@ struct PythonServer: HTTPHandler {
     if first == "-m" {
       let module = words.dropFirst().first ?? ""
       if module == "http.server" {
-        mode = .folder(try PythonFolder(Array(words.dropFirst(2)), version, &host))
+        mode = .folder(try PythonFileServer(Array(words.dropFirst(2)), version, &host))
         return
       }
       mode = .script(try Self.start(module, Array(words.dropFirst(2)), &host))
@@ -58,7 +58,7 @@ struct PythonServer: HTTPHandler {
       host.print(
         "python3: can't open file '\(scriptPath)': [Errno 2] No such file or directory",
         isError: true)
-      host.miss(scriptPath)
+      host.failToOpen(scriptPath)
       throw .exit(2)
     }
     mode = .script(try ScriptServer(.python, scriptPath, &host))
@@ -98,7 +98,7 @@ struct PythonServer: HTTPHandler {
         isFlask
           ? "Usage: flask run [OPTIONS]\nTry 'flask run --help' for help.\n\nError: Could not locate a Flask application. Use the 'flask --app' option, 'FLASK_APP' environment variable, or a 'wsgi.py' or 'app.py' file in the current directory."
           : "ERROR:    Error loading ASGI app. Could not import module \"\(file)\".", isError: true)
-      host.miss(path)
+      host.failToOpen(path)
       throw .exit(isFlask ? 2 : 1)
     }
     var bindAddress = option(["bind", "b"], "", "")
@@ -148,7 +148,7 @@ struct PythonServer: HTTPHandler {
   }
 
   func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
-    guard case .script(let script) = mode else { return try host.takeUnhandled(signal) }
+    guard case .script(let script) = mode else { return try host.applyDefaultAction(signal) }
     try script.receive(signal: signal, &host)
   }
 

@@ -66,7 +66,7 @@ struct WordPress: Sendable {
     let parts: [Substring] = address.split(separator: ":")
     let port: UInt16 = parts.count > 1 ? UInt16(parts[1]) ?? 3306 : 3306
     let creates: Bool = isLegacy && user == "root"
-    let login = MySQLMessage.Question(
+    let login = MySQLMessage.Query(
       user: user, password: password, database: creates ? "" : database,
       text: creates ? "CREATE DATABASE IF NOT EXISTS `\(database)`" : "SELECT 1")
     guard

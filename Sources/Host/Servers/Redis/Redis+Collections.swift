@@ -5,7 +5,7 @@ extension Redis {
   /// Stores a collection, or deletes the key if the collection is empty.
   private mutating func store(_ key: String, _ value: RedisValue) {
     keys[key] = value.isEmpty ? nil : value
-    if keys[key] == nil { ends[key] = nil }
+    if keys[key] == nil { expiries[key] = nil }
   }
 
   mutating func lists(_ name: String, _ arguments: [String]) -> RedisReply? {

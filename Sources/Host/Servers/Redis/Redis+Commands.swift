@@ -97,7 +97,7 @@ extension Redis {
     connected_slaves:0\r
     \r
     # Keyspace\r
-    \(keys.isEmpty ? "" : "db0:keys=\(keys.count),expires=\(ends.count),avg_ttl=0\r\n")
+    \(keys.isEmpty ? "" : "db0:keys=\(keys.count),expires=\(expiries.count),avg_ttl=0\r\n")
     """
   }
 
@@ -123,13 +123,13 @@ extension Redis {
         return .error("ERR invalid expire time in '\(name.lowercased())' command")
       }
       keys[key] = .text(arguments[2])
-      ends[key] = now + time * (name == "SETEX" ? 1000 : 1)
+      expiries[key] = now + time * (name == "SETEX" ? 1000 : 1)
       return .ok
     case "GET": return .text(text())
     case "GETSET", "GETDEL":
       let old = text()
       keys[key] = name == "GETSET" ? .text(arguments[1]) : nil
-      ends[key] = nil
+      expiries[key] = nil
       return .text(old)
     case "MSET":
       guard arguments.count.isMultiple(of: 2) else {
@@ -187,7 +187,7 @@ extension Redis {
       }
     }
     keys[key] = .text(arguments[1])
-    if !keepsTTL { ends[key] = expiry }
+    if !keepsTTL { expiries[key] = expiry }
     return returnsOld ? .text(old) : .ok
   }
 
@@ -200,7 +200,7 @@ extension Redis {
       let found = arguments.filter { keys[$0] != nil }
       for word in arguments {
         keys[word] = nil
-        ends[word] = nil
+        expiries[word] = nil
       }
       return .number(Int64(found.count))
     case "EXISTS": return .number(Int64(arguments.count { keys[$0] != nil }))
@@ -215,29 +215,29 @@ extension Redis {
       return .list([.text("0"), .texts(keys.keys.sortedByBytes().filter { pattern.matches($0) })])
     case "RENAME":
       guard let value = keys[key] else { return .error("ERR no such key") }
-      let expiry = ends[key]
+      let expiry = expiries[key]
       keys[key] = nil
-      ends[key] = nil
+      expiries[key] = nil
       keys[arguments[1]] = value
-      ends[arguments[1]] = expiry
+      expiries[arguments[1]] = expiry
       return .ok
     case "FLUSHALL", "FLUSHDB":
       keys = [:]
-      ends = [:]
+      expiries = [:]
       return .ok
     case "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT":
       guard let time = Int64(arguments[1]), time.magnitude < 1 << 50 else { return Self.notNumber }
       guard keys[key] != nil else { return .number(0) }
       let factor: Int64 = name.hasPrefix("P") ? 1 : 1000
-      ends[key] = (name.hasSuffix("AT") ? 0 : now) + time * factor
+      expiries[key] = (name.hasSuffix("AT") ? 0 : now) + time * factor
       return .number(1)
     case "TTL", "PTTL":
       guard keys[key] != nil else { return .number(-2) }
-      guard let expiry = ends[key] else { return .number(-1) }
+      guard let expiry = expiries[key] else { return .number(-1) }
       return .number(name == "TTL" ? (expiry - now + 500) / 1000 : expiry - now)
     case "PERSIST":
-      let hadExpiry = ends[key] != nil
-      ends[key] = nil
+      let hadExpiry = expiries[key] != nil
+      expiries[key] = nil
       return .number(hadExpiry ? 1 : 0)
     case "CONFIG":
       guard arguments.count > 1 else { return Self.syntax }

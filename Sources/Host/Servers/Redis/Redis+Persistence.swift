@@ -50,7 +50,7 @@ extension Redis: TimedServer {
         case nil: []
         }
       text += RedisReply.texts(words).wire
-      if let end = ends[key] { text += RedisReply.texts(["PEXPIREAT", key, "\(end)"]).wire }
+      if let end = expiries[key] { text += RedisReply.texts(["PEXPIREAT", key, "\(end)"]).wire }
     }
     return text
   }
@@ -63,10 +63,10 @@ extension Redis: TimedServer {
       try host.write(snapshotPath, "REDIS0012\n" + commands)
       changes = 0
       lastSave = host.time.seconds
-      Self.say("DB saved on disk", "*", &host)
+      Self.log("DB saved on disk", "*", &host)
       return true
     } catch {
-      Self.say(
+      Self.log(
         "Failed opening the temp RDB file temp-1.rdb (in server root dir \(settings["dir"] ?? "")) for saving: \(error.text)",
         "#", &host)
       return false
@@ -78,10 +78,10 @@ extension Redis: TimedServer {
     let due = savePoints.filter { changes >= max(1, $0.changes) }.min { $0.seconds < $1.seconds }
     guard let due, host.time.seconds - lastSave > due.seconds else { return }
     let time: Int64 = max(lastSave + due.seconds, lastChange)
-    Self.say("\(due.changes) changes in \(due.seconds) seconds. Saving...", "*", &host)
+    Self.log("\(due.changes) changes in \(due.seconds) seconds. Saving...", "*", &host)
     guard save(&host) else { return }
     lastSave = time
-    Self.say("Background saving terminated with success", "*", &host)
+    Self.log("Background saving terminated with success", "*", &host)
   }
 
   func writeAppendOnlyFile(_ host: inout ServerHost) throws(FileProblem) {
@@ -108,12 +108,12 @@ extension Redis: TimedServer {
         if let name = words.first { _ = run(name, Array(words.dropFirst()), now: 0) }
         rest = more
       }
-      Self.say(
+      Self.log(
         "DB loaded from \(isAppendOnly ? "append only file" : "disk"): 0.000 seconds", "*", &host)
     }
     guard isAppendOnly else { return }
     do throws(FileProblem) { try writeAppendOnlyFile(&host) } catch {
-      Self.say("Can't open the append-only file: \(error.text)", "#", &host)
+      Self.log("Can't open the append-only file: \(error.text)", "#", &host)
       host.failure = .write(settings["dir"] ?? host.folder, error, host.files.user)
       throw .exit(1)
     }
@@ -121,15 +121,15 @@ extension Redis: TimedServer {
 
   /// Exits, unless the final snapshot fails. `saves` overrides the save points.
   mutating func shutDown(saves: Bool? = nil, _ host: inout ServerHost) throws(ServerHalt) {
-    Self.say("User requested shutdown...", "#", &host)
-    if isAppendOnly { Self.say("Calling fsync() on the AOF file.", "*", &host) }
+    Self.log("User requested shutdown...", "#", &host)
+    if isAppendOnly { Self.log("Calling fsync() on the AOF file.", "*", &host) }
     if saves ?? !savePoints.isEmpty {
-      Self.say("Saving the final RDB snapshot before exiting.", "*", &host)
+      Self.log("Saving the final RDB snapshot before exiting.", "*", &host)
       guard save(&host) else {
-        return Self.say("Error trying to save the DB, can't exit.", "#", &host)
+        return Self.log("Error trying to save the DB, can't exit.", "#", &host)
       }
     }
-    Self.say("Redis is now ready to exit, bye bye...", "#", &host)
+    Self.log("Redis is now ready to exit, bye bye...", "#", &host)
     throw .exit(0)
   }
 }

@@ -7,7 +7,7 @@ import Tree
 struct Redis: DatabaseServer, Server {
   var keys: [String: RedisValue] = [:]
   /// The expiry times of keys, in milliseconds since 1970.
-  var ends: [String: Int64] = [:]
+  var expiries: [String: Int64] = [:]
   var settings: [String: String] = [
     "maxmemory": "0", "maxmemory-policy": "noeviction", "appendonly": "no", "port": "6379",
     "save": "3600 1 300 100 60 10000", "requirepass": "", "dir": "/data",
@@ -28,13 +28,13 @@ struct Redis: DatabaseServer, Server {
   /// The connections that have authenticated.
   private var authenticated: Set<UInt64> = []
 
-  static var remembers: Bool { true }
+  static var isStateful: Bool { true }
   var memory: Int64 { 10 << 20 }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
     version = host.variables["REDIS_VERSION"] ?? "7.4.6"
     start = host.time.seconds
-    account = host.stepDown(to: "redis", owning: "/data")
+    account = host.dropPrivileges(to: "redis", owning: "/data")
     var words = host.arguments.dropFirst()
     if words.first == "--version" || words.first == "-v" {
       host.print("Redis server v=\(version) sha=00000000:0 malloc=jemalloc-5.3.0 bits=64")
@@ -51,16 +51,16 @@ struct Redis: DatabaseServer, Server {
       settings["save"] = ""
       host.report(ServerLimitations.setting("bitnami/redis appendonly yes"))
     }
-    Self.say("oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo", "*", &host)
-    Self.say(
+    Self.log("oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo", "*", &host)
+    Self.log(
       "Redis version=\(version), bits=64, commit=00000000, modified=0, pid=1, just started", "*",
       &host)
     if let path = words.first, !path.hasPrefix("-") {
       words.removeFirst()
       try read(path, &host)
-      Self.say("Configuration loaded", "*", &host)
+      Self.log("Configuration loaded", "*", &host)
     } else if words.isEmpty {
-      Self.say(
+      Self.log(
         "Warning: no config file specified, using the default config. In order to specify a config file use redis-server /path/to/redis.conf",
         "#", &host)
     }
@@ -84,16 +84,18 @@ struct Redis: DatabaseServer, Server {
       UInt16(port) ?? 6379, on: addresses.first { !ServerHost.isLoopback($0) } ?? "127.0.0.1",
       "1:M # Warning: Could not create server TCP listening socket *:\(port): bind: Address already in use"
     )
-    Self.say("Running mode=standalone, port=\(port).", "*", &host)
-    Self.say("Server initialized", "*", &host)
+    Self.log("Running mode=standalone, port=\(port).", "*", &host)
+    Self.log("Server initialized", "*", &host)
     try load(&host)
-    Self.say("Ready to accept connections tcp", "*", &host)
+    Self.log("Ready to accept connections tcp", "*", &host)
   }
 
-  func titles(_ arguments: [String]) -> [String] { ["\(arguments[0]) *:\(settings["port"] ?? "")"] }
+  func processTitles(_ arguments: [String]) -> [String] {
+    ["\(arguments[0]) *:\(settings["port"] ?? "")"]
+  }
 
   /// Logs a line. `mark` is the level: `*` for a notice or `#` for a warning.
-  static func say(_ text: String, _ mark: String, _ host: inout ServerHost) {
+  static func log(_ text: String, _ mark: String, _ host: inout ServerHost) {
     host.print("1:M \(HTTPDate(host.time.seconds).spaced).000 \(mark) \(text)")
   }
 
@@ -151,7 +153,7 @@ struct Redis: DatabaseServer, Server {
         host.print(
           "\n*** FATAL CONFIG FILE ERROR (Redis \(version)) ***\nReading the configuration file, at \(location)\n>>> 'dir \(value)'\nNo such file or directory"
         )
-        host.miss(folder)
+        host.failToOpen(folder)
         throw .exit(1)
       }
       settings[name] = folder
@@ -207,11 +209,11 @@ struct Redis: DatabaseServer, Server {
     while !rest.isEmpty {
       var words: [String] = []
       if rest.first == UInt8(ascii: "*") {
-        guard case (.list(let items), let more)? = RedisReply.read(rest) else { return .more }
+        guard case (.list(let items), let more)? = RedisReply.read(rest) else { return .incomplete }
         rest = more
         words = items.map { if case .text(let word?) = $0 { word } else { "" } }
       } else {
-        guard let end = rest.firstIndex(of: 10) else { return .more }
+        guard let end = rest.firstIndex(of: 10) else { return .incomplete }
         words = String(decoding: rest[..<end], as: UTF8.self)
           .split(whereSeparator: { " \r\t".contains($0) }).map(String.init)
         rest = rest[(end + 1)...]
@@ -253,9 +255,9 @@ struct Redis: DatabaseServer, Server {
       return .error("NOAUTH Authentication required.")
     }
     let now = host.time.microseconds / 1000
-    for (key, end) in ends where end <= now {
+    for (key, end) in expiries where end <= now {
       keys[key] = nil
-      ends[key] = nil
+      expiries[key] = nil
     }
     switch name {
     case "SAVE": return save(&host) ? .ok : .error("ERR")

@@ -3,11 +3,11 @@ import Tree
 // The evaluation of `SELECT`.
 extension SQLDatabase {
   func select(_ reader: inout SQLReader, _ facts: Facts) throws(SQLProblem) -> Result {
-    var items: [[SQLWord]] = [[]]
+    var items: [[SQLToken]] = [[]]
     var depth = 0
     while let next = reader.rest.first, next != .name("from") || depth > 0 {
       if next == .sign(";") { break }
-      _ = reader.takes(next.text) || (try? reader.value()) != nil
+      _ = reader.consume(next.text) || (try? reader.value()) != nil
       if next == .sign("(") { depth += 1 }
       if next == .sign(")") { depth -= 1 }
       if next == .sign(","), depth == 0 {
@@ -16,23 +16,23 @@ extension SQLDatabase {
         items[items.count - 1].append(next)
       }
     }
-    guard reader.takes("from") else { return try constants(items, facts) }
+    guard reader.consume("from") else { return try constants(items, facts) }
     let name = try reader.table()
-    let source = name.hasPrefix("pg_") && !facts.isMySQL ? catalogue(facts) : self
-    let table = source.tables[try source.place(of: name)]
+    let source = name.hasPrefix("pg_") && !facts.isMySQL ? systemCatalogs(facts) : self
+    let table = source.tables[try source.tableIndex(of: name)]
     let condition = try condition(&reader, table)
     var rows = table.rows.filter(condition)
-    if reader.takes("order", "by") {
+    if reader.consume("order", "by") {
       let target = try column(try reader.name(), of: table)
-      let isDescending = reader.takes("desc")
-      if !isDescending { _ = reader.takes("asc") }
+      let isDescending = reader.consume("desc")
+      if !isDescending { _ = reader.consume("asc") }
       rows = rows.sorted { lhs, rhs in
         let left = lhs[target] ?? ""
         let right = rhs[target] ?? ""
         return left != right && Self.holds(left, isDescending ? ">" : "<", right)
       }
     }
-    if reader.takes("limit"), let count = try reader.value().flatMap({ Int($0) }) {
+    if reader.consume("limit"), let count = try reader.value().flatMap({ Int($0) }) {
       rows = Array(rows.prefix(max(0, count)))
     }
     if items == [[.name("count"), .sign("("), .sign("*"), .sign(")")]] {
@@ -47,7 +47,7 @@ extension SQLDatabase {
       } else if item.count == 1, case .name(let name) = item[0] {
         targets.append(try column(name, of: table))
       } else {
-        throw SQLProblem(Self.plain, code: "0A000")
+        throw SQLProblem(Self.unsupportedMessage, code: "0A000")
       }
     }
     return Result(
@@ -56,7 +56,7 @@ extension SQLDatabase {
   }
 
   /// Evaluates a `SELECT` without a table, such as `SELECT 1, version()`.
-  private func constants(_ items: [[SQLWord]], _ facts: Facts) throws(SQLProblem) -> Result {
+  private func constants(_ items: [[SQLToken]], _ facts: Facts) throws(SQLProblem) -> Result {
     var columns: [Column] = []
     var row: [String?] = []
     for item in items {
@@ -85,7 +85,7 @@ extension SQLDatabase {
         {
           constant = ("?column?", "integer", "\(value)")
         } else {
-          throw SQLProblem(Self.plain, code: "0A000")
+          throw SQLProblem(Self.unsupportedMessage, code: "0A000")
         }
       }
       columns.append(Column(name: label ?? constant.name, type: constant.type))

@@ -47,7 +47,7 @@ struct SQLDatabase: Hashable, Sendable {
   private(set) var tables: [Table] = []
 
   /// Builds the system catalogs `pg_database` and `pg_tables`.
-  func catalogue(_ facts: Facts) -> SQLDatabase {
+  func systemCatalogs(_ facts: Facts) -> SQLDatabase {
     func table(_ name: String, _ columns: [String], _ rows: [[String?]]) -> Table {
       Table(name: name, columns: columns.map { Column(name: $0, type: "text") }, rows: rows)
     }
@@ -74,46 +74,46 @@ struct SQLDatabase: Hashable, Sendable {
     var others: [String: String] = [:]
   }
 
-  static let plain =
+  static let unsupportedMessage =
     "this statement is not simulated"
 
   mutating func run(_ statement: String, _ facts: Facts) throws(SQLProblem) -> Result {
-    guard let words = SQLWord.read(statement, isMySQL: facts.isMySQL) else {
+    guard let words = SQLToken.read(statement, isMySQL: facts.isMySQL) else {
       throw SQLProblem("unterminated quoted string")
     }
     var reader = SQLReader(words, schema: facts.isMySQL ? facts.database : nil, now: facts.now)
     let result: Result
-    if reader.takes("select") {
+    if reader.consume("select") {
       result = try select(&reader, facts)
-    } else if reader.takes("insert", "into") {
+    } else if reader.consume("insert", "into") {
       result = try insert(&reader)
-    } else if reader.takes("update") {
+    } else if reader.consume("update") {
       result = try update(&reader)
-    } else if reader.takes("delete", "from") {
+    } else if reader.consume("delete", "from") {
       result = try delete(&reader)
-    } else if reader.takes("create", "table") {
+    } else if reader.consume("create", "table") {
       result = try create(&reader)
-    } else if reader.takes("drop", "table") {
+    } else if reader.consume("drop", "table") {
       result = try drop(&reader)
-    } else if reader.takes("begin") || reader.takes("commit") || reader.takes("set") {
+    } else if reader.consume("begin") || reader.consume("commit") || reader.consume("set") {
       return Result(tag: words[0].text.uppercased())
     } else {
       let known = [
         "create", "alter", "grant", "truncate", "with", "explain", "show", "copy", "table",
       ]
       guard let first = words.first, case .name(let name) = first, known.contains(name) else {
-        throw reader.problem()
+        throw reader.syntaxError()
       }
-      throw SQLProblem(Self.plain, code: "0A000")
+      throw SQLProblem(Self.unsupportedMessage, code: "0A000")
     }
-    guard reader.isAtEnd else { throw reader.problem() }
+    guard reader.isAtEnd else { throw reader.syntaxError() }
     return result
   }
 
   // MARK: Tables
 
   private mutating func create(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let mayExist = reader.takes("if", "not", "exists")
+    let mayExist = reader.consume("if", "not", "exists")
     let name = try reader.table()
     try reader.expect("(")
     var columns: [Column] = []
@@ -129,10 +129,10 @@ struct SQLDatabase: Hashable, Sendable {
         continue
       }
       var column = Column(name: name, type: try reader.name())
-      if reader.takes("(") {
+      if reader.consume("(") {
         while let next = reader.rest.first, next != .sign(")") {
           column.size += next.text
-          _ = reader.takes(next.text) || (try? reader.value()) != nil
+          _ = reader.consume(next.text) || (try? reader.value()) != nil
         }
         try reader.expect(")")
       }
@@ -142,7 +142,7 @@ struct SQLDatabase: Hashable, Sendable {
       column.isRequired = column.isKey || words.contains(.name("not"))
       column.isSerial = column.type.hasSuffix("serial") || words.contains(.name("auto_increment"))
       columns.append(column)
-    } while reader.takes(",")
+    } while reader.consume(",")
     try reader.expect(")")
     // `ENGINE=InnoDB` and the like.
     if reader.rest.first == .name("engine") { _ = Self.rest(of: &reader) }
@@ -160,8 +160,8 @@ struct SQLDatabase: Hashable, Sendable {
   private static let indexes = ["key", "index"]
 
   /// Consumes the tokens up to the next comma or closing parenthesis at this nesting level.
-  static func rest(of reader: inout SQLReader) -> [SQLWord] {
-    var words: [SQLWord] = []
+  static func rest(of reader: inout SQLReader) -> [SQLToken] {
+    var words: [SQLToken] = []
     var depth: Int = 0
     while let next = reader.rest.first, depth > 0 || next != .sign(",") && next != .sign(")") {
       if next == .sign("(") { depth += 1 }
@@ -173,7 +173,7 @@ struct SQLDatabase: Hashable, Sendable {
   }
 
   private mutating func drop(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let mayBeMissing = reader.takes("if", "exists")
+    let mayBeMissing = reader.consume("if", "exists")
     let name = try reader.table()
     guard let index = tables.firstIndex(where: { $0.name == name }) else {
       if mayBeMissing { return Result(tag: "DROP TABLE") }
@@ -183,7 +183,7 @@ struct SQLDatabase: Hashable, Sendable {
     return Result(tag: "DROP TABLE")
   }
 
-  func place(of name: String) throws(SQLProblem) -> Int {
+  func tableIndex(of name: String) throws(SQLProblem) -> Int {
     guard let index = tables.firstIndex(where: { $0.name == name }) else {
       throw SQLProblem("relation \"\(name)\" does not exist", code: "42P01", name: name)
     }
@@ -200,12 +200,12 @@ struct SQLDatabase: Hashable, Sendable {
   // MARK: Rows
 
   private mutating func insert(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let index = try place(of: try reader.table())
+    let index = try tableIndex(of: try reader.table())
     var table = tables[index]
     var targets = Array(table.columns.indices)
-    if reader.takes("(") {
+    if reader.consume("(") {
       targets = []
-      repeat { targets.append(try column(try reader.name(), of: table)) } while reader.takes(",")
+      repeat { targets.append(try column(try reader.name(), of: table)) } while reader.consume(",")
       try reader.expect(")")
     }
     try reader.expect("values")
@@ -213,7 +213,7 @@ struct SQLDatabase: Hashable, Sendable {
     repeat {
       try reader.expect("(")
       var values: [String?] = []
-      repeat { values.append(try reader.value()) } while reader.takes(",")
+      repeat { values.append(try reader.value()) } while reader.consume(",")
       try reader.expect(")")
       guard values.count <= targets.count else {
         throw SQLProblem("INSERT has more expressions than target columns")
@@ -233,20 +233,20 @@ struct SQLDatabase: Hashable, Sendable {
       }
       table.rows.append(row)
       count += 1
-    } while reader.takes(",")
+    } while reader.consume(",")
     tables[index] = table
     return Result(tag: "INSERT 0 \(count)")
   }
 
   private mutating func update(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let index = try place(of: try reader.table())
+    let index = try tableIndex(of: try reader.table())
     try reader.expect("set")
     var changes: [(Int, String?)] = []
     repeat {
       let target = try column(try reader.name(), of: tables[index])
       try reader.expect("=")
       changes.append((target, try reader.value()))
-    } while reader.takes(",")
+    } while reader.consume(",")
     let condition = try condition(&reader, tables[index])
     var count = 0
     for row in tables[index].rows.indices where condition(tables[index].rows[row]) {
@@ -257,7 +257,7 @@ struct SQLDatabase: Hashable, Sendable {
   }
 
   private mutating func delete(_ reader: inout SQLReader) throws(SQLProblem) -> Result {
-    let index = try place(of: try reader.table())
+    let index = try tableIndex(of: try reader.table())
     let condition = try condition(&reader, tables[index])
     let before = tables[index].rows.count
     tables[index].rows.removeAll(where: condition)
@@ -269,13 +269,13 @@ struct SQLDatabase: Hashable, Sendable {
     _ reader: inout SQLReader, _ table: Table
   ) throws(SQLProblem) -> ([String?]) -> Bool {
     var tests: [(Int, String, String?)] = []
-    if reader.takes("where") {
+    if reader.consume("where") {
       repeat {
         let target = try column(try reader.name(), of: table)
-        let sign = ["=", "<>", "!=", "<=", ">=", "<", ">", "like"].first { reader.takes($0) }
-        guard let sign else { throw reader.problem() }
+        let sign = ["=", "<>", "!=", "<=", ">=", "<", ">", "like"].first { reader.consume($0) }
+        guard let sign else { throw reader.syntaxError() }
         tests.append((target, sign, try reader.value()))
-      } while reader.takes("and")
+      } while reader.consume("and")
     }
     return { row in
       tests.allSatisfy { target, sign, operand in

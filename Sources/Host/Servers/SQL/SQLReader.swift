@@ -1,5 +1,5 @@
 /// A token of a SQL statement.
-enum SQLWord: Hashable, Sendable {
+enum SQLToken: Hashable, Sendable {
   /// A keyword or a name, in lower case unless it was quoted.
   case name(String)
   case text(String)
@@ -8,8 +8,8 @@ enum SQLWord: Hashable, Sendable {
 
   /// Splits a statement into tokens. Returns nil if a quote is not closed.
   /// - Parameter isMySQL: True if double quotes delimit a string instead of an identifier.
-  static func read(_ statement: String, isMySQL: Bool = false) -> [SQLWord]? {
-    var words: [SQLWord] = []
+  static func read(_ statement: String, isMySQL: Bool = false) -> [SQLToken]? {
+    var words: [SQLToken] = []
     var rest = statement.unicodeScalars[...]
     while let first = rest.first {
       switch first {
@@ -77,13 +77,13 @@ struct SQLProblem: Error, Hashable, Sendable {
 
 /// A cursor over the tokens of a statement.
 struct SQLReader {
-  private(set) var rest: ArraySlice<SQLWord>
+  private(set) var rest: ArraySlice<SQLToken>
   /// The default database for unqualified table names; nil if there is only one database.
   private let schema: String?
   private let now: String
   var hasSchemas: Bool { schema != nil }
 
-  init(_ words: [SQLWord], schema: String? = nil, now: String = "") {
+  init(_ words: [SQLToken], schema: String? = nil, now: String = "") {
     rest = words[...]
     self.schema = schema
     self.now = now
@@ -92,7 +92,7 @@ struct SQLReader {
   var isAtEnd: Bool { rest.isEmpty }
 
   /// Consumes these keywords or operators if they come next, in this order.
-  mutating func takes(_ words: String...) -> Bool {
+  mutating func consume(_ words: String...) -> Bool {
     guard rest.count >= words.count,
       zip(rest, words).allSatisfy({ $0 == .name($1) || $0 == .sign($1) })
     else { return false }
@@ -102,16 +102,18 @@ struct SQLReader {
 
   mutating func skip() { rest = rest.dropFirst() }
 
-  func problem() -> SQLProblem {
+  func syntaxError() -> SQLProblem {
     SQLProblem(
       rest.first.map { "syntax error at or near \"\($0.text)\"" } ?? "syntax error at end of input",
       name: rest.first?.text)
   }
 
-  mutating func expect(_ word: String) throws(SQLProblem) { if !takes(word) { throw problem() } }
+  mutating func expect(_ word: String) throws(SQLProblem) {
+    if !consume(word) { throw syntaxError() }
+  }
 
   mutating func name() throws(SQLProblem) -> String {
-    guard case .name(let name)? = rest.first else { throw problem() }
+    guard case .name(let name)? = rest.first else { throw syntaxError() }
     rest = rest.dropFirst()
     return name.hasPrefix("public.") ? String(name.dropFirst(7)) : name
   }
@@ -119,7 +121,7 @@ struct SQLReader {
   /// Reads a table name, and qualifies it with the default database if there is one.
   mutating func table() throws(SQLProblem) -> String {
     var name = try name()
-    if takes(".") { name += "." + (try self.name()) }
+    if consume(".") { name += "." + (try self.name()) }
     guard let schema, !name.contains(".") else { return name }
     guard !schema.isEmpty else { throw SQLProblem("No database selected", code: "3D000") }
     return schema + "." + name
@@ -127,16 +129,16 @@ struct SQLReader {
 
   /// A literal; nil for NULL.
   mutating func value() throws(SQLProblem) -> String? {
-    if takes("now", "(", ")") || takes("current_timestamp") { return now }
-    if takes("null") || takes("default") { return nil }
-    if takes("true") { return "t" }
-    if takes("false") { return "f" }
-    let isNegative = takes("-")
+    if consume("now", "(", ")") || consume("current_timestamp") { return now }
+    if consume("null") || consume("default") { return nil }
+    if consume("true") { return "t" }
+    if consume("false") { return "f" }
+    let isNegative = consume("-")
     switch rest.first {
     case .text(let text)?, .number(let text)?:
       rest = rest.dropFirst()
       return (isNegative ? "-" : "") + text
-    default: throw problem()
+    default: throw syntaxError()
     }
   }
 }

@@ -11,8 +11,8 @@ extension ScriptParser {
   mutating func arrow() throws(ScriptProblem) -> ScriptExpression? {
     guard language == .javaScript else { return nil }
     let offset = isWord("async") ? 1 : 0
-    let start = ahead(offset)
-    if start.kind == .name, ahead(offset + 1).text == "=>", ahead(offset + 1).kind == .sign {
+    let start = peek(offset)
+    if start.kind == .name, peek(offset + 1).text == "=>", peek(offset + 1).kind == .sign {
       for _ in 0..<offset { skip() }
       let parameter = ScriptTarget.name(try name())
       skip()
@@ -21,15 +21,15 @@ extension ScriptParser {
     guard start.kind == .sign, start.text == "(" else { return nil }
     var open = 0
     var end = offset
-    while ahead(end).kind != .end {
-      if ahead(end).kind == .sign {
-        if ahead(end).text == "(" { open += 1 }
-        if ahead(end).text == ")" { open -= 1 }
+    while peek(end).kind != .end {
+      if peek(end).kind == .sign {
+        if peek(end).text == "(" { open += 1 }
+        if peek(end).text == ")" { open -= 1 }
         if open == 0 { break }
       }
       end += 1
     }
-    guard ahead(end + 1).kind == .sign, ahead(end + 1).text == "=>" else { return nil }
+    guard peek(end + 1).kind == .sign, peek(end + 1).text == "=>" else { return nil }
     for _ in 0...offset { skip() }
     let parameters = try parameters()
     try expect("=>")
@@ -43,13 +43,13 @@ extension ScriptParser {
       return ScriptFunction(name: "", parameters: parameters, body: try block())
     }
     return ScriptFunction(
-      name: "", parameters: parameters, body: [.give(try expression())])
+      name: "", parameters: parameters, body: [.returnValue(try expression())])
   }
 
   /// Parses parameters up to `)`. The opening parenthesis is already consumed.
   private mutating func parameters() throws(ScriptProblem) -> [ScriptTarget] {
     var all: [ScriptTarget] = []
-    while !takes(")") {
+    while !consume(")") {
       all.append(try pattern())
       if !isSign(")") { try expect(",") }
     }
@@ -61,21 +61,21 @@ extension ScriptParser {
     try enter()
     defer { leave() }
     var target: ScriptTarget
-    if takes("...") { return .rest(try pattern()) }
-    if takes("{") {
+    if consume("...") { return .rest(try pattern()) }
+    if consume("{") {
       var members: [(key: String, target: ScriptTarget)] = []
-      while !takes("}") {
+      while !consume("}") {
         let key = try name()
         var binding = ScriptTarget.name(key)
-        if takes(":") { binding = try pattern() }
-        if takes("=") { binding = .preset(binding, try expression()) }
+        if consume(":") { binding = try pattern() }
+        if consume("=") { binding = .withDefault(binding, try expression()) }
         members.append((key, binding))
         if !isSign("}") { try expect(",") }
       }
       target = .record(members)
-    } else if takes("[") {
+    } else if consume("[") {
       var items: [ScriptTarget] = []
-      while !takes("]") {
+      while !consume("]") {
         items.append(isSign(",") ? .name("") : try pattern())
         if !isSign("]") { try expect(",") }
       }
@@ -83,7 +83,7 @@ extension ScriptParser {
     } else {
       target = .name(try name())
     }
-    if takes("=") { target = .preset(target, try expression()) }
+    if consume("=") { target = .withDefault(target, try expression()) }
     return target
   }
 
@@ -95,11 +95,11 @@ extension ScriptParser {
   }
 
   private mutating func block() throws(ScriptProblem) -> [ScriptStatement] {
-    guard takes("{") else { return try statement() }
+    guard consume("{") else { return try statement() }
     var statements: [ScriptStatement] = []
     let before: (block: Int, function: Int) = declarationCounts
-    while !takes("}") {
-      guard next.kind != .end else { throw problem() }
+    while !consume("}") {
+      guard next.kind != .end else { throw unexpectedToken() }
       statements += try statement()
     }
     // A `var` must be visible after the block.
@@ -113,56 +113,58 @@ extension ScriptParser {
     try enter(Self.levelsOfStatement)
     defer { leave(Self.levelsOfStatement) }
     let line = line
-    if takes(";") { return [] }
+    if consume(";") { return [] }
     if isSign("{") { return try block() }
-    if takes("export") { return try exporting(line) }
-    for keyword in ["const", "let", "var"] where takes(keyword) {
+    if consume("export") { return try exporting(line) }
+    for keyword in ["const", "let", "var"] where consume(keyword) {
       if keyword == "var" { declarationCounts.function += 1 } else { declarationCounts.block += 1 }
       let all = try declarations(line)
-      _ = takes(";")
+      _ = consume(";")
       let names: [String] = all.compactMap {
         if case .declare(.name(let name), _, _) = $0 { name } else { nil }
       }
       return keyword == "const" ? all + [.freeze(names)] : all
     }
-    if isWord("async"), ahead(1).text == "function" { skip() }
-    if takes("function") { return [.define(try function(), decorators: [], line: line)] }
-    if takes("import") { return try importing(line) }
-    if takes("if") {
+    if isWord("async"), peek(1).text == "function" { skip() }
+    if consume("function") { return [.define(try function(), decorators: [], line: line)] }
+    if consume("import") { return try importing(line) }
+    if consume("if") {
       try expect("(")
       let condition = try expression()
       try expect(")")
       let body = try block()
       return [
-        .choice([(condition, body)], otherwise: takes("else") ? try block() : [])
+        .conditional([(condition, body)], otherwise: consume("else") ? try block() : [])
       ]
     }
-    if takes("for") { return [try loop(line)] }
-    if takes("while") {
+    if consume("for") { return [try loop(line)] }
+    if consume("while") {
       try expect("(")
       let condition = try expression()
       try expect(")")
-      return [.loop(condition, try block())]
+      return [.whileLoop(condition, try block())]
     }
-    if takes("try") { return [try attempt()] }
-    if takes("throw") {
+    if consume("try") { return [try attempt()] }
+    if consume("throw") {
       let value = try expression()
-      _ = takes(";")
+      _ = consume(";")
       return [.raise(value, line: line)]
     }
-    if takes("return") {
+    if consume("return") {
       let isBare = isSign(";") || isSign("}") || next.isFirst || next.kind == .end
       let value = isBare ? nil : try expression()
-      _ = takes(";")
-      return [.give(value)]
+      _ = consume(";")
+      return [.returnValue(value)]
     }
-    for word in ["break", "continue"] where takes(word) {
-      _ = takes(";")
-      return [word == "break" ? .leave : .goOn]
+    for word in ["break", "continue"] where consume(word) {
+      _ = consume(";")
+      return [word == "break" ? .breakLoop : .continueLoop]
     }
-    for word in ["class", "switch", "do"] where isWord(word) { throw unknown("'\(word)'") }
+    for word in ["class", "switch", "do"] where isWord(word) { throw unsupported("'\(word)'") }
     let value = try expression()
-    guard takes(";") || next.isFirst || isSign("}") || next.kind == .end else { throw problem() }
+    guard consume(";") || next.isFirst || isSign("}") || next.kind == .end else {
+      throw unexpectedToken()
+    }
     return [.expression(value, line: line)]
   }
 
@@ -172,30 +174,30 @@ extension ScriptParser {
       var target = try pattern()
       var value: ScriptExpression?
       // `pattern` parses `= value` as a default, but here it is the initializer.
-      if case .preset(let variable, let initializer) = target {
+      if case .withDefault(let variable, let initializer) = target {
         target = variable
         value = initializer
       }
       all.append(.declare(target, value, line: line))
-    } while takes(",")
+    } while consume(",")
     return all
   }
 
   private mutating func loop(_ line: Int) throws(ScriptProblem) -> ScriptStatement {
-    _ = takes("await")
+    _ = consume("await")
     try expect("(")
     var start: [ScriptStatement] = []
     if isWord("var") { declarationCounts.function += 1 }
-    if takes("const") || takes("let") || takes("var") {
+    if consume("const") || consume("let") || consume("var") {
       let target = try pattern()
-      for word in ["of", "in"] where takes(word) {
+      for word in ["of", "in"] where consume(word) {
         let list = try expression()
         try expect(")")
-        return .each(target, in: list, ofKeys: word == "in", try block())
+        return .forEach(target, in: list, ofKeys: word == "in", try block())
       }
-      guard case .preset(let variable, let value) = target else { throw problem() }
+      guard case .withDefault(let variable, let value) = target else { throw unexpectedToken() }
       start = [.declare(variable, value, line: line)]
-      if takes(",") { start += try declarations(line) }
+      if consume(",") { start += try declarations(line) }
     } else if !isSign(";") {
       start = [.expression(try expression(), line: line)]
     }
@@ -204,21 +206,21 @@ extension ScriptParser {
     try expect(";")
     let step = isSign(")") ? nil : try expression()
     try expect(")")
-    return .count(start, condition, step, try block())
+    return .forLoop(start, condition, step, try block())
   }
 
   private mutating func attempt() throws(ScriptProblem) -> ScriptStatement {
     let body = try block()
     var catches: [ScriptCatch] = []
-    if takes("catch") {
+    if consume("catch") {
       var name: ScriptTarget?
-      if takes("(") {
+      if consume("(") {
         name = try pattern()
         try expect(")")
       }
       catches = [ScriptCatch(kinds: [], name: name, body: try block())]
     }
-    return .attempt(body, catches, finally: takes("finally") ? try block() : [])
+    return .tryCatch(body, catches, finally: consume("finally") ? try block() : [])
   }
 
   /// Translates `export` to assignments to `exports`.
@@ -226,23 +228,23 @@ extension ScriptParser {
     func export(_ value: ScriptExpression, as name: String) -> ScriptStatement {
       .expression(.assign(.member(.name("exports"), name), "=", value), line: line)
     }
-    if takes("default") {
+    if consume("default") {
       let value = try expression()
-      _ = takes(";")
+      _ = consume(";")
       return [export(value, as: "default")]
     }
-    if takes("{") {
+    if consume("{") {
       var all: [ScriptStatement] = []
-      while !takes("}") {
+      while !consume("}") {
         let localName = try name()
-        all.append(export(.name(localName), as: takes("as") ? try name() : localName))
+        all.append(export(.name(localName), as: consume("as") ? try name() : localName))
         if !isSign("}") { try expect(",") }
       }
-      if isWord("from") { throw unknown("'export … from'") }
-      _ = takes(";")
+      if isWord("from") { throw unsupported("'export … from'") }
+      _ = consume(";")
       return all
     }
-    if isSign("*") { throw unknown("'export *'") }
+    if isSign("*") { throw unsupported("'export *'") }
     let all = try statement()
     return all
       + all.compactMap { statement in
@@ -259,28 +261,28 @@ extension ScriptParser {
     var targets: [ScriptTarget] = []
     var defaultImport: ScriptTarget?
     while !isWord("from"), next.kind != .text {
-      if takes("*") {
+      if consume("*") {
         try expect("as")
         targets.append(.name(try name()))
       } else if isSign("{") {
         skip()
         var members: [(key: String, target: ScriptTarget)] = []
-        while !takes("}") {
+        while !consume("}") {
           let key = try name()
-          members.append((key, .name(takes("as") ? try name() : key)))
+          members.append((key, .name(consume("as") ? try name() : key)))
           if !isSign("}") { try expect(",") }
         }
         targets.append(.record(members))
       } else {
         defaultImport = .name(try name())
       }
-      _ = takes(",")
+      _ = consume(",")
     }
-    _ = takes("from")
-    guard next.kind == .text else { throw problem() }
+    _ = consume("from")
+    guard next.kind == .text else { throw unexpectedToken() }
     let file = ScriptArgument(value: .value(.text(next.text)))
     skip()
-    _ = takes(";")
+    _ = consume(";")
     let call = ScriptExpression.call(.name("require"), [file])
     var all: [ScriptStatement] = targets.map { .declare($0, call, line: line) }
     if let defaultImport {

@@ -8,17 +8,18 @@ extension ScriptParser {
 
   mutating func lambda() throws(ScriptProblem) -> ScriptExpression {
     var parameters: [ScriptTarget] = []
-    while !takes(":") {
+    while !consume(":") {
       parameters.append(.name(try name()))
-      _ = takes(",")
+      _ = consume(",")
     }
     return .function(
-      ScriptFunction(name: "<lambda>", parameters: parameters, body: [.give(try expression())]))
+      ScriptFunction(
+        name: "<lambda>", parameters: parameters, body: [.returnValue(try expression())]))
   }
 
   private mutating func endLine() throws(ScriptProblem) {
     if next.kind == .end { return }
-    guard next.kind == .lineEnd else { throw problem() }
+    guard next.kind == .lineEnd else { throw unexpectedToken() }
     skip()
   }
 
@@ -45,35 +46,35 @@ extension ScriptParser {
     defer { leave(Self.levelsOfStatement) }
     let line = line
     var decorators: [ScriptExpression] = []
-    while takes("@") {
+    while consume("@") {
       decorators.append(try expression())
       try endLine()
     }
-    _ = takes("async")
-    if takes("def") { return [try definition(decorators, line)] }
-    if takes("if") { return [try choice()] }
-    if takes("while") {
+    _ = consume("async")
+    if consume("def") { return [try definition(decorators, line)] }
+    if consume("if") { return [try choice()] }
+    if consume("while") {
       let condition = try expression()
       let body: [ScriptStatement] = try body()
-      guard !isWord("else") else { throw unknown("'else' after a loop") }
-      return [.loop(condition, body)]
+      guard !isWord("else") else { throw unsupported("'else' after a loop") }
+      return [.whileLoop(condition, body)]
     }
-    if takes("for") {
+    if consume("for") {
       let target = try names()
       try expect("in")
       let list = try expression()
       let body: [ScriptStatement] = try body()
-      guard !isWord("else") else { throw unknown("'else' after a loop") }
-      return [.each(target, in: list, ofKeys: false, body)]
+      guard !isWord("else") else { throw unsupported("'else' after a loop") }
+      return [.forEach(target, in: list, ofKeys: false, body)]
     }
-    if takes("try") { return [try attempt()] }
-    if takes("with") {
+    if consume("try") { return [try attempt()] }
+    if consume("with") {
       let value = try expression()
-      let target = takes("as") ? ScriptTarget.name(try name()) : .name("_")
+      let target = consume("as") ? ScriptTarget.name(try name()) : .name("_")
       return [.declare(target, value, line: line)] + (try body())
     }
     var statements: [ScriptStatement] = try simple(line)
-    while takes(";"), next.kind != .lineEnd { statements += try simple(line) }
+    while consume(";"), next.kind != .lineEnd { statements += try simple(line) }
     try endLine()
     return statements
   }
@@ -84,20 +85,20 @@ extension ScriptParser {
     let name = try name()
     try expect("(")
     var parameters: [ScriptTarget] = []
-    while !takes(")") {
-      if takes("**") {
+    while !consume(")") {
+      if consume("**") {
         parameters.append(.rest(.rest(.name(try self.name()))))
-      } else if takes("*") || takes("/") {
+      } else if consume("*") || consume("/") {
         if next.kind == .name { parameters.append(.rest(.name(try self.name()))) }
       } else {
         var target = ScriptTarget.name(try self.name())
-        if takes(":") { _ = try expression() }
-        if takes("=") { target = .preset(target, try expression()) }
+        if consume(":") { _ = try expression() }
+        if consume("=") { target = .withDefault(target, try expression()) }
         parameters.append(target)
       }
       if !isSign(")") { try expect(",") }
     }
-    if takes("->") { _ = try expression() }
+    if consume("->") { _ = try expression() }
     let function = ScriptFunction(name: name, parameters: parameters, body: try body())
     return .define(function, decorators: decorators, line: line)
   }
@@ -107,14 +108,14 @@ extension ScriptParser {
     repeat {
       let condition = try expression()
       cases.append((condition, try body()))
-    } while takes("elif")
-    return .choice(cases, otherwise: takes("else") ? try body() : [])
+    } while consume("elif")
+    return .conditional(cases, otherwise: consume("else") ? try body() : [])
   }
 
   private mutating func attempt() throws(ScriptProblem) -> ScriptStatement {
     var body = try body()
     var catches: [ScriptCatch] = []
-    while takes("except") {
+    while consume("except") {
       var kinds: [String] = []
       var target: ScriptTarget? = nil
       if !isSign(":") {
@@ -126,50 +127,54 @@ extension ScriptParser {
           default: ""
           }
         }
-        if takes("as") { target = .name(try name()) }
+        if consume("as") { target = .name(try name()) }
       }
       catches.append(ScriptCatch(kinds: kinds, name: target, body: try self.body()))
     }
-    if takes("else") { body += try self.body() }
-    return .attempt(body, catches, finally: takes("finally") ? try self.body() : [])
+    if consume("else") { body += try self.body() }
+    return .tryCatch(body, catches, finally: consume("finally") ? try self.body() : [])
   }
 
   private mutating func simple(_ line: Int) throws(ScriptProblem) -> [ScriptStatement] {
-    if takes("pass") { return [] }
-    if takes("break") { return [.leave] }
-    if takes("continue") { return [.goOn] }
-    if takes("return") {
-      return [.give(next.kind == .lineEnd || next.kind == .end || isSign(";") ? nil : try list())]
+    if consume("pass") { return [] }
+    if consume("break") { return [.breakLoop] }
+    if consume("continue") { return [.continueLoop] }
+    if consume("return") {
+      return [
+        .returnValue(next.kind == .lineEnd || next.kind == .end || isSign(";") ? nil : try list())
+      ]
     }
-    if takes("raise") {
+    if consume("raise") {
       let value = next.kind == .lineEnd ? nil : try expression()
-      if takes("from") { _ = try expression() }
+      if consume("from") { _ = try expression() }
       return [.raise(value, line: line)]
     }
-    if takes("global") || takes("nonlocal") {
+    if consume("global") || consume("nonlocal") {
       var names = [try name()]
-      while takes(",") { names.append(try name()) }
-      return [.share(names)]
+      while consume(",") { names.append(try name()) }
+      return [.global(names)]
     }
-    if takes("import") { return try imports(line) }
-    if takes("from") { return try importsFrom(line) }
-    for word in ["class", "del", "assert"] where isWord(word) { throw unknown("'\(word)'") }
+    if consume("import") { return try imports(line) }
+    if consume("from") { return try importsFrom(line) }
+    for word in ["class", "del", "assert"] where isWord(word) { throw unsupported("'\(word)'") }
     // Unless its line ends with a colon, `match` is a name.
     if isWord("match"),
-      let end = (1...).first(where: { ahead($0).kind == .lineEnd || ahead($0).kind == .end }),
-      ahead(end - 1).kind == .sign, ahead(end - 1).text == ":"
+      let end = (1...).first(where: { peek($0).kind == .lineEnd || peek($0).kind == .end }),
+      peek(end - 1).kind == .sign, peek(end - 1).text == ":"
     {
-      throw unknown("'match'")
+      throw unsupported("'match'")
     }
     var value = try list()
     var targets: [ScriptTarget] = []
-    if takes(":") { _ = try expression() }
+    if consume(":") { _ = try expression() }
     for sign in ["+=", "-=", "*=", "/=", "//=", "%="] where isSign(sign) {
       skip()
       return [.expression(.assign(try target(value), sign, try list()), line: line)]
     }
-    while takes("=") {
-      guard targets.count < Self.mostTerms else { throw unknown("so many names for one value") }
+    while consume("=") {
+      guard targets.count < Self.maximumTerms else {
+        throw unsupported("so many names for one value")
+      }
       targets.append(try target(value))
       value = try list()
     }
@@ -183,7 +188,7 @@ extension ScriptParser {
     let first = try expression()
     guard isSign(",") else { return first }
     var items = [ScriptArgument(value: first)]
-    while takes(","), next.kind != .lineEnd, !isSign("=") {
+    while consume(","), next.kind != .lineEnd, !isSign("=") {
       items.append(ScriptArgument(value: try expression()))
     }
     return .list(items, isTuple: true)
@@ -191,7 +196,7 @@ extension ScriptParser {
 
   private mutating func dotted() throws(ScriptProblem) -> String {
     var text = try name()
-    while takes(".") { text += "." + (try name()) }
+    while consume(".") { text += "." + (try name()) }
     return text
   }
 
@@ -203,26 +208,26 @@ extension ScriptParser {
     var all: [ScriptStatement] = []
     repeat {
       let module = try dotted()
-      let alias = takes("as") ? try name() : nil
+      let alias = consume("as") ? try name() : nil
       // `import a.b` binds only `a`, and `b` is reached as its member.
       let first = alias == nil ? module.prefixed(upTo: ".") : module
       all.append(.declare(.name(alias ?? first), load(first), line: line))
-    } while takes(",")
+    } while consume(",")
     return all
   }
 
   private mutating func importsFrom(_ line: Int) throws(ScriptProblem) -> [ScriptStatement] {
     let module = try dotted()
     try expect("import")
-    let hasBrackets = takes("(")
+    let hasBrackets = consume("(")
     var all: [ScriptStatement] = []
     repeat {
       if hasBrackets, isSign(")") { break }
       let name = try name()
-      let alias = takes("as") ? try self.name() : name
+      let alias = consume("as") ? try self.name() : name
       all.append(
         .declare(.name(alias), .member(load(module), name, isOptional: false), line: line))
-    } while takes(",")
+    } while consume(",")
     if hasBrackets { try expect(")") }
     return all
   }

@@ -4,14 +4,14 @@
 /// doubles a string, and a list that contains another list twice prints it twice.
 final class ScriptEffort {
   private(set) var steps = 0
-  static let most = 100_000
+  static let maximumSteps = 100_000
   /// The number of bytes or elements processed that count as one step.
   private static let partsPerStep = 100
-  static let mostParts = most * partsPerStep
+  static let maximumParts = maximumSteps * partsPerStep
 
   private var parts = 0
 
-  var isSpent: Bool { steps >= Self.most }
+  var isSpent: Bool { steps >= Self.maximumSteps }
 
   func step() { steps += 1 }
 
@@ -23,7 +23,7 @@ final class ScriptEffort {
 
   /// Charges for creating or scanning `count` bytes or elements.
   func spend(parts count: Int) {
-    parts += min(count, Self.mostParts)
+    parts += min(count, Self.maximumParts)
     steps += parts / Self.partsPerStep
     parts %= Self.partsPerStep
   }

@@ -18,7 +18,7 @@ extension ScriptParser {
     case .sign:
       switch token.text {
       case "(":
-        if language == .python, takes(")") { return .list([], isTuple: true) }
+        if language == .python, consume(")") { return .list([], isTuple: true) }
         let inner = try expression()
         if language == .python, isSign(",") {
           skip()
@@ -33,7 +33,7 @@ extension ScriptParser {
     default: break
     }
     goBack()
-    throw problem()
+    throw unexpectedToken()
   }
 
   private mutating func named(_ token: ScriptToken) throws(ScriptProblem) -> ScriptExpression {
@@ -45,7 +45,7 @@ extension ScriptParser {
     case "async" where language == .javaScript && isWord("function"):
       skip()
       return .function(try function())
-    case "class": throw unknown("classes")
+    case "class": throw unsupported("classes")
     default: return .name(token.text)
     }
   }
@@ -64,8 +64,8 @@ extension ScriptParser {
 
   private mutating func record() throws(ScriptProblem) -> ScriptExpression {
     var members: [(key: ScriptExpression?, value: ScriptExpression)] = []
-    while !takes("}") {
-      if takes("...") || language == .python && takes("**") {
+    while !consume("}") {
+      if consume("...") || language == .python && consume("**") {
         members.append((nil, try expression()))
       } else if language == .python {
         let key = try expression()
@@ -73,16 +73,16 @@ extension ScriptParser {
         members.append((key, try expression()))
       } else {
         let token = next
-        if takes("[") {
+        if consume("[") {
           let key = try expression()
           try expect("]")
           try expect(":")
           members.append((key, try expression()))
         } else {
-          guard [.name, .text, .number].contains(token.kind) else { throw problem() }
+          guard [.name, .text, .number].contains(token.kind) else { throw unexpectedToken() }
           skip()
           let key = ScriptExpression.value(.text(token.text))
-          if takes(":") {
+          if consume(":") {
             members.append((key, try expression()))
           } else if isSign("(") {
             members.append((key, .function(try function(named: token.text))))

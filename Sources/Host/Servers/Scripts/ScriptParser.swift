@@ -10,7 +10,7 @@ struct ScriptParser {
   var declarationCounts: (block: Int, function: Int) = (0, 0)
   private static let maximumDepth = 120
   /// The limit on a chain of operators, member accesses or calls. Each link deepens the tree.
-  static let mostTerms = 100
+  static let maximumTerms = 100
 
   /// The statements of a whole script.
   static func parse(
@@ -28,7 +28,7 @@ struct ScriptParser {
   // MARK: Tokens
 
   var next: ScriptToken { tokens[min(position, tokens.count - 1)] }
-  func ahead(_ count: Int) -> ScriptToken { tokens[min(position + count, tokens.count - 1)] }
+  func peek(_ count: Int) -> ScriptToken { tokens[min(position + count, tokens.count - 1)] }
   var line: Int { next.line }
 
   mutating func skip() { position += 1 }
@@ -38,25 +38,25 @@ struct ScriptParser {
   func isWord(_ text: String) -> Bool { next.kind == .name && next.text == text }
 
   /// Consumes the next token if it is this operator or keyword.
-  mutating func takes(_ text: String) -> Bool {
+  mutating func consume(_ text: String) -> Bool {
     guard isSign(text) || isWord(text) else { return false }
     skip()
     return true
   }
 
   mutating func expect(_ text: String) throws(ScriptProblem) {
-    guard takes(text) else { throw problem() }
+    guard consume(text) else { throw unexpectedToken() }
   }
 
   mutating func name() throws(ScriptProblem) -> String {
-    guard next.kind == .name else { throw problem() }
+    guard next.kind == .name else { throw unexpectedToken() }
     skip()
     return tokens[position - 1].text
   }
 
   /// The error for an unexpected token. It is a syntax error only if the real language also rejects
   /// the code. Otherwise, it reports the syntax as not simulated.
-  func problem() -> ScriptProblem {
+  func unexpectedToken() -> ScriptProblem {
     let keywords: Set<Substring> = Set(
       """
       and as assert async await case class default del delete do else export extends for from
@@ -70,16 +70,16 @@ struct ScriptParser {
       $0 + (["(": 1, "[": 1, "{": 1, ")": -1, "]": -1, "}": -1][$1.text] ?? 0)
     }
     let isAtEnd: Bool = next.kind == .end || next.kind == .lineEnd
-    let followsOperand: Bool = position > 0 && !next.isFirst && isOperand(ahead(-1))
+    let followsOperand: Bool = position > 0 && !next.isFirst && isOperand(peek(-1))
     guard openBrackets != 0 || isAtEnd || next.kind == .indent || followsOperand && isOperand(next)
-    else { return unknown("the syntax at '\(next.text)'") }
+    else { return unsupported("the syntax at '\(next.text)'") }
     let what = isAtEnd ? "end of input" : "token '\(next.text)'"
     return ScriptProblem(
       line: line,
       name: "SyntaxError", text: language == .python ? "invalid syntax" : "Unexpected \(what)")
   }
 
-  func unknown(_ what: String) -> ScriptProblem {
+  func unsupported(_ what: String) -> ScriptProblem {
     ScriptProblem(line: line, name: nil, text: what)
   }
 
@@ -87,7 +87,7 @@ struct ScriptParser {
 
   /// Called on entering a construct that can nest; `leave` is called at its end.
   mutating func enter(_ levels: Int = 1) throws(ScriptProblem) {
-    guard depth < Self.maximumDepth else { throw unknown("code that is nested so deeply") }
+    guard depth < Self.maximumDepth else { throw unsupported("code that is nested so deeply") }
     depth += levels
   }
 
@@ -100,18 +100,18 @@ struct ScriptParser {
     try enter(2)
     defer { leave(2) }
     if let function = try arrow() { return function }
-    if language == .python, takes("lambda") { return try lambda() }
+    if language == .python, consume("lambda") { return try lambda() }
     let left = try binary(1)
     if language == .python {
-      guard takes("if") else { return left }
+      guard consume("if") else { return left }
       let condition = try binary(1)
       try expect("else")
-      return .choice(condition, left, otherwise: try expression())
+      return .conditional(condition, left, otherwise: try expression())
     }
-    if takes("?") {
+    if consume("?") {
       let yes = try expression()
       try expect(":")
-      return .choice(left, yes, otherwise: try expression())
+      return .conditional(left, yes, otherwise: try expression())
     }
     let signs = ["=", "+=", "-=", "*=", "/=", "%="]
     if let sign = signs.first(where: isSign) {
@@ -128,7 +128,7 @@ struct ScriptParser {
     inner.depth = depth
     let value: ScriptExpression = try inner.expression()
     if inner.next.kind == .end || inner.next.kind == .lineEnd { return value }
-    guard language == .python else { throw inner.problem() }
+    guard language == .python else { throw inner.unexpectedToken() }
     // What follows is a format, such as `:.2f`. The call stops the script only if it is reached.
     return .call(.value(.library("format")), [ScriptArgument(value: value)])
   }
@@ -143,7 +143,7 @@ struct ScriptParser {
       var targets: [ScriptTarget] = []
       for item in items { targets.append(try target(item.value)) }
       return .list(targets)
-    default: throw problem()
+    default: throw unexpectedToken()
     }
   }
 
@@ -160,7 +160,7 @@ struct ScriptParser {
   ]
 
   private mutating func binary(_ minimumLevel: Int) throws(ScriptProblem) -> ScriptExpression {
-    if language == .python, minimumLevel <= 4, takes("not") {
+    if language == .python, minimumLevel <= 4, consume("not") {
       try enter()
       defer { leave() }
       return .unary("not", try binary(4))
@@ -173,13 +173,13 @@ struct ScriptParser {
       let level = Self.precedences[language]?[next.text], level >= minimumLevel
     {
       terms += 1
-      guard terms < Self.mostTerms else { throw unknown("so many terms in a row") }
+      guard terms < Self.maximumTerms else { throw unsupported("so many terms in a row") }
       var sign = next.text
       skip()
       if sign == "not" {
         try expect("in")
         sign = "not in"
-      } else if sign == "is", takes("not") {
+      } else if sign == "is", consume("not") {
         sign = "is not"
       }
       let right: ScriptExpression = try binary(level + 1)
@@ -189,7 +189,7 @@ struct ScriptParser {
       // `a < b < c` evaluates `b` once, so only a `b` without effects can be repeated.
       case .name(let name)?: left = .binary("and", left, .binary(sign, .name(name), right))
       case .value(let value)?: left = .binary("and", left, .binary(sign, .value(value), right))
-      default: throw unknown("chained comparisons")
+      default: throw unsupported("chained comparisons")
       }
       compared = isComparison ? right : nil
     }
@@ -206,22 +206,22 @@ struct ScriptParser {
       return .assign(try target(operand), sign == "++" ? "+=" : "-=", .value(.number(1)))
     }
     // `await` has no effect, because a promise is represented by its value.
-    if takes("await") || language == .javaScript && takes("void") { return try unary() }
-    if language == .javaScript, takes("typeof") { return .unary("typeof", try unary()) }
+    if consume("await") || language == .javaScript && consume("void") { return try unary() }
+    if language == .javaScript, consume("typeof") { return .unary("typeof", try unary()) }
     if isWord("yield") || language == .javaScript && isWord("delete") {
-      throw unknown("'\(next.text)'")
+      throw unsupported("'\(next.text)'")
     }
-    if language == .javaScript, takes("new") { return try postfix(try primary()) }
+    if language == .javaScript, consume("new") { return try postfix(try primary()) }
     return try postfix(try primary())
   }
 
   private mutating func postfix(_ start: ScriptExpression) throws(ScriptProblem) -> ScriptExpression
   {
     var value = start
-    for _ in 0..<Self.mostTerms {
-      if takes(".") {
+    for _ in 0..<Self.maximumTerms {
+      if consume(".") {
         value = .member(value, try name(), isOptional: false)
-      } else if language == .javaScript, takes("?.") {
+      } else if language == .javaScript, consume("?.") {
         value = .member(value, try name(), isOptional: true)
       } else if isSign("("), !next.isFirst || language == .python {
         skip()
@@ -239,7 +239,7 @@ struct ScriptParser {
         return value
       }
     }
-    throw unknown("so many calls in a row")
+    throw unsupported("so many calls in a row")
   }
 
   private mutating func subscripted(
@@ -247,7 +247,7 @@ struct ScriptParser {
   ) throws(ScriptProblem) -> ScriptExpression {
     var start: ScriptExpression?
     if !isSign(":") { start = try expression() }
-    if language == .python, takes(":") {
+    if language == .python, consume(":") {
       let end = isSign("]") ? nil : try expression()
       try expect("]")
       return .slice(value, start, end)
@@ -259,18 +259,18 @@ struct ScriptParser {
   /// Parses comma-separated values up to `end`. The opening bracket is already consumed.
   mutating func arguments(until end: String) throws(ScriptProblem) -> [ScriptArgument] {
     var items: [ScriptArgument] = []
-    while !takes(end) {
-      if takes("...") || language == .python && (takes("**") || takes("*")) {
+    while !consume(end) {
+      if consume("...") || language == .python && (consume("**") || consume("*")) {
         items.append(ScriptArgument(value: try expression(), isSpread: true))
-      } else if language == .python, next.kind == .name, ahead(1).text == "=",
-        ahead(1).kind == .sign
+      } else if language == .python, next.kind == .name, peek(1).text == "=",
+        peek(1).kind == .sign
       {
         let name = try name()
         skip()
         items.append(ScriptArgument(name: name, value: try expression()))
       } else {
         let value = try expression()
-        if language == .python, takes("for") {
+        if language == .python, consume("for") {
           let item = try comprehension(value)
           try expect(end)
           return [ScriptArgument(value: item, isSpread: end == "]")]
@@ -288,14 +288,14 @@ struct ScriptParser {
     let target = try names()
     try expect("in")
     let list = try binary(1)
-    let condition = takes("if") ? try binary(1) : nil
-    return .each(value, target, in: list, where: condition)
+    let condition = consume("if") ? try binary(1) : nil
+    return .comprehension(value, target, in: list, where: condition)
   }
 
   /// `a`, or `a, b`.
   mutating func names() throws(ScriptProblem) -> ScriptTarget {
     var all = [ScriptTarget.name(try name())]
-    while takes(",") { all.append(.name(try name())) }
+    while consume(",") { all.append(.name(try name())) }
     return all.count == 1 ? all[0] : .list(all)
   }
 }

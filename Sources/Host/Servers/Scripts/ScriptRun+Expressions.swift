@@ -9,7 +9,7 @@ extension ScriptRun {
     expressionDepth += 1
     defer { expressionDepth -= 1 }
     let value = try result(of: expression, scope)
-    if expression.isMaking { try spend(making: value) }
+    if expression.allocates { try spend(making: value) }
     return value
   }
 
@@ -56,7 +56,7 @@ extension ScriptRun {
     case .call(let callee, let argumentList): return try call(callee, argumentList, scope)
     case .unary(let sign, let operand): return try unary(sign, operand, scope)
     case .binary(let sign, let left, let right): return try binary(sign, left, right, scope)
-    case .choice(let condition, let yes, let otherwise):
+    case .conditional(let condition, let yes, let otherwise):
       return try evaluate(isTrue(try evaluate(condition, scope)) ? yes : otherwise, scope)
     case .assign(let target, let sign, let value):
       var result = try evaluate(value, scope)
@@ -70,7 +70,7 @@ extension ScriptRun {
           }
         let before: ScriptValue
         if language == .python, case .name(let name) = target,
-          !memory[scope].shared.contains(name), scope != root(of: scope),
+          !memory[scope].globalNames.contains(name), scope != root(of: scope),
           memory[scope].fields[name] == nil
         {
           throw error(
@@ -83,7 +83,7 @@ extension ScriptRun {
       }
       try put(result, into: target, scope)
       return result
-    case .each(let value, let target, let source, let condition):
+    case .comprehension(let value, let target, let source, let condition):
       var results: [ScriptValue] = []
       for item in try items(of: try evaluate(source, scope)) {
         try put(item, into: target, scope, isNew: true)
@@ -242,20 +242,20 @@ extension ScriptRun {
       case .number(let count) = right
     {
       let count = Int(clamping: max(0, count))
-      try spend(parts: part.utf8.count * min(count, ScriptEffort.mostParts))
+      try spend(parts: part.utf8.count * min(count, ScriptEffort.maximumParts))
       return .text(String(repeating: part, count: count))
     }
     let types: [String] = [kind(of: left), kind(of: right)]
     let concatenates: Bool = types.contains("string") || types.contains("object")
     if sign == "+", language == .javaScript, concatenates { return .text(text(left) + text(right)) }
-    for case .library(let name) in [left, right] { throw .unknown("'\(name)'") }
-    if case (.bytes, .bytes) = (left, right) { throw .unknown("'\(sign)' between bytes") }
-    if case .decimal = left { throw .unknown("calculating with fractions") }
-    if case .decimal = right { throw .unknown("calculating with fractions") }
+    for case .library(let name) in [left, right] { throw .unsupported("'\(name)'") }
+    if case (.bytes, .bytes) = (left, right) { throw .unsupported("'\(sign)' between bytes") }
+    if case .decimal = left { throw .unsupported("calculating with fractions") }
+    if case .decimal = right { throw .unsupported("calculating with fractions") }
     // Python allows many other pairs, such as a list times a number.
     let isMistake: Bool = types.contains("NoneType") || types.contains("str") && sign != "*"
     guard language == .python, isMistake else {
-      throw .unknown("'\(sign)' between '\(kind(of: left))' and '\(kind(of: right))'")
+      throw .unsupported("'\(sign)' between '\(kind(of: left))' and '\(kind(of: right))'")
     }
     throw error(
       "TypeError",
@@ -273,7 +273,7 @@ extension ScriptRun {
         case "+": left.addingReportingOverflow(right)
         default: left.subtractingReportingOverflow(right)
         }
-      guard !overflows else { throw .unknown("numbers of more than 64 bits") }
+      guard !overflows else { throw .unsupported("numbers of more than 64 bits") }
       return .number(result)
     case "<": return .flag(left < right)
     case ">": return .flag(left > right)
@@ -287,10 +287,12 @@ extension ScriptRun {
       // Python rounds a quotient down, and JavaScript toward zero.
       let roundsDown: Bool = language == .python && left % right != 0 && (left < 0) != (right < 0)
       if sign == "%" { return .number(left % right + (roundsDown ? right : 0)) }
-      guard sign == "//" || left % right == 0 else { throw .unknown("calculating with fractions") }
+      guard sign == "//" || left % right == 0 else {
+        throw .unsupported("calculating with fractions")
+      }
       if sign == "/", language == .python { return .decimal("\(left / right).0") }
       return .number(left / right - (roundsDown ? 1 : 0))
-    default: throw .unknown("'\(sign)'")
+    default: throw .unsupported("'\(sign)'")
     }
   }
 
@@ -305,7 +307,7 @@ extension ScriptRun {
         result.append(letter)
         continue
       }
-      guard "%sdi".contains(next) else { throw .unknown("the format '%\(next)'") }
+      guard "%sdi".contains(next) else { throw .unsupported("the format '%\(next)'") }
       result += next == "%" ? "%" : values.popFirst().map { self.text($0) } ?? ""
     }
     return result

@@ -144,7 +144,7 @@ extension ScriptRun {
       if first.contains("."), !["int", "parseInt", "Math.trunc"].contains(name),
         Double(first) != nil
       {
-        throw .unknown("calculating with fractions")
+        throw .unsupported("calculating with fractions")
       }
       if case .flag(let flag) = args[0] { return .number(flag ? 1 : 0) }
       if let number = Int64(first.trimmed.prefixed(upTo: ".")) { return .number(number) }
@@ -172,7 +172,7 @@ extension ScriptRun {
       let end: Int64 = numbers.count > 1 ? numbers[1] : numbers.first ?? 0
       let step = numbers.count > 2 && numbers[2] != 0 ? numbers[2] : 1
       guard let count = Self.count(from: start, to: end, by: step), count < 100_000 else {
-        throw .unknown("ranges of so many numbers")
+        throw .unsupported("ranges of so many numbers")
       }
       return list(stride(from: start, to: end, by: Int(step)).map { .number($0) })
     case "enumerate":
@@ -188,7 +188,7 @@ extension ScriptRun {
         if case .number(let number) = value { number } else { nil }
       }
       guard numbers.count == all.count, args.named.names.isEmpty else {
-        throw .unknown("'\(name)' of anything but integers")
+        throw .unsupported("'\(name)' of anything but integers")
       }
       if name == "sum" { return .number(numbers.reduce(0, &+)) }
       return (name.hasSuffix("max") ? numbers.max() : numbers.min()).map { .number($0) } ?? .nothing
@@ -304,7 +304,7 @@ extension ScriptRun {
     if let value = try timerLibrary(name, args) { return value }
     if let value = try webLibrary(name, args) { return value }
     if let value = try redisLibrary(name, args) { return value }
-    throw .unknown("'\(name)'")
+    throw .unsupported("'\(name)'")
   }
 
   /// The approximate length of a range; nil on overflow.

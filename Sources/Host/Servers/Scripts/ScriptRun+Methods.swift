@@ -22,7 +22,7 @@ extension ScriptRun {
       throw error("AttributeError", "module has no attribute '\(name)'")
     }
     // The real language may have this method, so this is not the script's error.
-    throw .unknown("'\(name)' of '\(kind(of: value))'")
+    throw .unsupported("'\(name)' of '\(kind(of: value))'")
   }
 
   private mutating func textMethod(

@@ -65,7 +65,7 @@ extension ScriptRun {
           .module(name, isPython: false))
     }
     guard Self.packages[language]?.contains(name) == true else {
-      throw .unknown("what the package '\(name)' does")
+      throw .unsupported("what the package '\(name)' does")
     }
     return .library(name)
   }
@@ -97,7 +97,7 @@ extension ScriptRun {
     do throws(ScriptProblem) { code = try ScriptParser.parse(source, language) } catch {
       line = error.line
       failedFile = path
-      guard let name = error.name else { throw .unknown(error.text) }
+      guard let name = error.name else { throw .unsupported(error.text) }
       throw self.error(name, error.text)
     }
     if source.contains("null") { memory.hasNull = true }

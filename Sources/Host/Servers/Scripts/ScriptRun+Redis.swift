@@ -113,7 +113,7 @@ extension ScriptRun {
   /// Builds a Redis command from a method call, flattening lists and options and omitting
   /// callbacks.
   private func command(_ name: String, _ args: ScriptArguments) throws(ScriptStop) -> [String] {
-    if let option = args.named.names.first { throw .unknown("the Redis option '\(option)'") }
+    if let option = args.named.names.first { throw .unsupported("the Redis option '\(option)'") }
     let words: [String] = args.values.flatMap { value -> [String] in
       guard let object = object(value) else { return [decoded(value)] }
       return object.items.map(decoded)
@@ -129,7 +129,7 @@ extension ScriptRun {
 
   private mutating func send(_ words: [String], _ client: Int) throws(ScriptStop) -> ScriptValue {
     let isBytes: Bool = memory[client].fields["#bytes"] == .flag(true)
-    if words[0] == "HGETALL" { throw .unknown("'hgetall'") }
+    if words[0] == "HGETALL" { throw .unsupported("'hgetall'") }
     let password: String = memory[client].fields["password"].map { text($0) } ?? ""
     let login: [[String]] = password.isEmpty ? [] : [["AUTH", password]]
     // An exchange ends when the server closes the connection, which Redis does only on QUIT.
@@ -144,7 +144,7 @@ extension ScriptRun {
     switch answer {
     case .bytes(let bytes):
       guard let (reply, rest) = RedisReply.read(bytes[...]) else {
-        throw .unknown("this answer of redis")
+        throw .unsupported("this answer of redis")
       }
       let first: ScriptValue = try value(of: reply, isBytes)
       guard !login.isEmpty, let (second, _) = RedisReply.read(rest) else { return first }
@@ -155,7 +155,7 @@ extension ScriptRun {
         isPython
           ? "Error -2 connecting to \(server):\(port). Name or service not known."
           : "getaddrinfo ENOTFOUND \(server)", .request)
-    case .refused, .unreachable, .notSecure, .noRoom:
+    case .refused, .unreachable, .notSecure, .tooManyConnections:
       let address: String = server == "localhost" ? "127.0.0.1" : server
       throw error(
         isPython ? "ConnectionError" : "Error",

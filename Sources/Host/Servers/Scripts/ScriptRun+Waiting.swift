@@ -60,7 +60,7 @@ extension ScriptRun {
           interval: name == "setInterval" ? delay : nil,
           call: [args[0]] + args.values.dropFirst(2)))
       return .number(memory.timerCount)
-    case "setInterval": throw .unknown("timers that repeat")
+    case "setInterval": throw .unsupported("timers that repeat")
     case "time.sleep", "setTimeout":
       host.report(
         ServerLimitations.interpreters["this delay", shownAs: "the delay of \(name) here"])

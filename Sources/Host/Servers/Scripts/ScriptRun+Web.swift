@@ -37,7 +37,7 @@ extension ScriptRun {
           source = source.replacing(form, with: text(args.named[key] ?? .nothing))
         }
       }
-      guard !source.contains("{%") else { throw .unknown("conditions and loops in templates") }
+      guard !source.contains("{%") else { throw .unsupported("conditions and loops in templates") }
       return .text(source)
     default: return nil
     }
@@ -94,7 +94,7 @@ extension ScriptRun {
     switch name {
     case "listen":
       guard case .number(let number) = try port(args[0]) else {
-        throw .unknown("listening on '\(text(args[0]))'")
+        throw .unsupported("listening on '\(text(args[0]))'")
       }
       try serve(id, text(args[1]), Int(number))
       for handler in args.values where object(handler)?.kind == "function" {

@@ -48,8 +48,8 @@ struct ScriptRun {
 
   /// Where control goes after a statement.
   enum Flow {
-    case next, leave, again
-    case give(ScriptValue)
+    case next, breakLoop, continueLoop
+    case returnValue(ScriptValue)
   }
 
   // MARK: Allocation
@@ -109,7 +109,7 @@ struct ScriptRun {
     throws(ScriptStop)
   {
     if language == .python {
-      let isShared = memory[scope].shared.contains(name)
+      let isShared = memory[scope].globalNames.contains(name)
       return memory[isShared ? root(of: scope) : scope].fields[name] = value
     }
     var owner: Int = scope
@@ -137,7 +137,7 @@ struct ScriptRun {
     case .name(let name): try assign(name, value, in: scope)
     case .member(let object, let name):
       let owner: ScriptValue = try evaluate(object, scope)
-      if case .library(let module) = owner { throw .unknown("setting '\(module).\(name)'") }
+      if case .library(let module) = owner { throw .unsupported("setting '\(module).\(name)'") }
       guard case .object(let id) = owner else {
         throw error("TypeError", "Cannot set properties of undefined (setting '\(name)')")
       }
@@ -177,7 +177,7 @@ struct ScriptRun {
       for (key, target) in members {
         try put(try member(value, key), into: target, scope, isNew: isNew)
       }
-    case .preset(let target, let preset):
+    case .withDefault(let target, let preset):
       try put(
         value == .nothing ? try evaluate(preset, scope) : value, into: target, scope, isNew: isNew)
     case .rest(let target): try put(value, into: target, scope, isNew: isNew)
@@ -198,7 +198,8 @@ struct ScriptRun {
 
   private func checkEffort() throws(ScriptStop) {
     if effort.isSpent {
-      throw .unknown("a script that takes more than \(ScriptEffort.most) steps in one go")
+      throw .unsupported(
+        "a script that takes more than \(ScriptEffort.maximumSteps) steps in one go")
     }
   }
 
@@ -255,23 +256,25 @@ struct ScriptRun {
         value = try call(decorate, ScriptArguments([value]))
       }
       declare(function.name, value, in: scope)
-    case .choice(let cases, let otherwise):
+    case .conditional(let cases, let otherwise):
       for (condition, body) in cases where isTrue(try evaluate(condition, scope)) {
         return try run(body, scope)
       }
       return try run(otherwise, scope)
-    case .loop(let condition, let body):
+    case .whileLoop(let condition, let body):
       while isTrue(try evaluate(condition, scope)) {
         if let flow = try iterate(body, scope, of: statement) { return flow }
       }
-    case .each(let target, let list, let ofKeys, let body):
+    case .forEach(let target, let list, let ofKeys, let body):
       let value = try evaluate(list, scope)
       let items = ofKeys ? keys(of: value) : try items(of: value)
-      return try run(.eachValue(target, items[...], body), scope)
-    case .eachValue(let target, var items, let body):
+      return try run(.forEachValue(target, items[...], body), scope)
+    case .forEachValue(let target, var items, let body):
       while let item = items.popFirst() {
         try put(item, into: target, scope, isNew: true)
-        if let flow = try iterate(body, scope, of: .eachValue(target, items, body)) { return flow }
+        if let flow = try iterate(body, scope, of: .forEachValue(target, items, body)) {
+          return flow
+        }
       }
     case .resumedLoop(let rest, let loop):
       if let flow = try iterate(rest, scope, of: loop) { return flow }
@@ -280,7 +283,7 @@ struct ScriptRun {
     case .block(let body):
       return try run(body, memory.add(ScriptObject(kind: "scope", parent: scope)))
     case .freeze(let names): memory[scope].constants += names
-    case .count(let start, let condition, let update, let body):
+    case .forLoop(let start, let condition, let update, let body):
       _ = try run(start, scope)
       while try condition.map({ value throws(ScriptStop) in isTrue(try evaluate(value, scope)) })
         ?? true
@@ -288,7 +291,7 @@ struct ScriptRun {
         if let flow = try iterate(body, scope, of: statement) { return flow }
         if let update { _ = try evaluate(update, scope) }
       }
-    case .attempt(let body, let catches, let finallyBody):
+    case .tryCatch(let body, let catches, let finallyBody):
       return try attempt(body, catches, finallyBody, scope)
     case .raise(let value, let line):
       self.line = line
@@ -297,12 +300,12 @@ struct ScriptRun {
       // `raise ValueError` makes an error of that kind.
       if case .library = problem { throw .raised(try call(problem, ScriptArguments())) }
       throw .raised(problem)
-    case .give(let value):
-      return .give(
+    case .returnValue(let value):
+      return .returnValue(
         try value.map { value throws(ScriptStop) in try evaluate(value, scope) } ?? .nothing)
-    case .leave: return .leave
-    case .goOn: return .again
-    case .share(let names): memory[scope].shared += names
+    case .breakLoop: return .breakLoop
+    case .continueLoop: return .continueLoop
+    case .global(let names): memory[scope].globalNames += names
     }
     return .next
   }
@@ -315,15 +318,15 @@ struct ScriptRun {
     try step()
     do throws(ScriptStop) {
       switch try run(body, scope) {
-      case .leave: return .next
-      case .give(let value): return .give(value)
+      case .breakLoop: return .next
+      case .returnValue(let value): return .returnValue(value)
       default: return nil
       }
     } catch {
       throw suspending(error) { suspension in
         suspension.rest = [.resumedLoop(suspension.rest, then: loop)]
-        if case .eachValue(_, let items, _) = loop { suspension.roots += items }
-        if case .loop(.value, _) = loop { suspension.isEndless = true }
+        if case .forEachValue(_, let items, _) = loop { suspension.roots += items }
+        if case .whileLoop(.value, _) = loop { suspension.isEndless = true }
       }
     }
   }
@@ -335,7 +338,7 @@ struct ScriptRun {
     var outcome: Result<Flow, ScriptStop>
     do throws(ScriptStop) { outcome = .success(try run(body, scope)) } catch {
       outcome = .failure(
-        suspending(error) { $0.rest = [.attempt($0.rest, catches, finally: finallyBody)] })
+        suspending(error) { $0.rest = [.tryCatch($0.rest, catches, finally: finallyBody)] })
       if case .raised(let value) = error,
         let catchClause = catches.first(where: { isCaught(value, by: $0.kinds) })
       {
@@ -351,7 +354,7 @@ struct ScriptRun {
             suspending(error) {
               let handler = ScriptCatch(kinds: [], name: nil, body: $0.rest)
               $0.rest = [
-                .attempt([.raise(.value(value), line: line)], [handler], finally: finallyBody)
+                .tryCatch([.raise(.value(value), line: line)], [handler], finally: finallyBody)
               ]
               $0.roots.append(value)
             })
@@ -394,7 +397,7 @@ struct ScriptRun {
     -> ScriptValue
   {
     do throws(ScriptStop) {
-      if case .give(let value) = try run(body, scope) { return value }
+      if case .returnValue(let value) = try run(body, scope) { return value }
       return .nothing
     } catch {
       throw suspending(error) {
@@ -413,7 +416,7 @@ struct ScriptRun {
     case .object(let id):
       if memory[id].kind == "router" { return try callMethod(callee, "handle", arguments) }
       guard let function = memory[id].code else { break }
-      guard depth < 40 else { throw .unknown("calls that are nested so deeply") }
+      guard depth < 40 else { throw .unsupported("calls that are nested so deeply") }
       depth += 1
       defer { depth -= 1 }
       let scope = memory.add(ScriptObject(kind: "scope", parent: memory[id].parent))
@@ -425,7 +428,7 @@ struct ScriptRun {
         case .rest(let rest):
           try put(list(Array(values), isTuple: true), into: rest, scope, isNew: true)
           values = []
-        case .name(let name), .preset(.name(let name), _):
+        case .name(let name), .withDefault(.name(let name), _):
           try put(named[name] ?? values.popFirst() ?? .nothing, into: target, scope, isNew: true)
           named[name] = nil
         default: try put(values.popFirst() ?? .nothing, into: target, scope, isNew: true)

@@ -74,7 +74,7 @@ struct ScriptServer: Sendable {
       guard case .sleeping(let suspension) = error else { throw Self.end(error, &run, &host) }
       run.memory.suspension = suspension
     }
-    run.memory.clean()
+    run.memory.collectGarbage()
     memory = run.memory
     host = run.host
     guard alarm != nil || !memory.listeners.isEmpty else { throw .exit(0) }
@@ -108,7 +108,7 @@ struct ScriptServer: Sendable {
     case .raised(let value):
       run.host.failure = run.failure(of: value)
       run.host.print(run.traceback(value), isError: true)
-    case .unknown(let what):
+    case .unsupported(let what):
       let name: String = run.language == .python ? "Python" : "JavaScript"
       run.host.report(ServerLimitations.languages[name, shownAs: "\(what) (\(name))"])
       run.host.print(
@@ -120,7 +120,7 @@ struct ScriptServer: Sendable {
 
   func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {
     guard signal == "TERM", memory.termination != .defaultAction else {
-      return try host.takeUnhandled(signal)
+      return try host.applyDefaultAction(signal)
     }
     if memory.termination == .handler {
       let name: String = language == .python ? "Python" : "JavaScript"
@@ -156,7 +156,7 @@ struct ScriptServer: Sendable {
     do throws(ScriptStop) {
       answer = try run.respond(listener.object, to: request, from: call.peer)
     } catch { throw Self.end(error, &run, &host) }
-    run.memory.clean()
+    run.memory.collectGarbage()
     memory = run.memory
     host = run.host
     return answer

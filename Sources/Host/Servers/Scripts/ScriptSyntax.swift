@@ -14,16 +14,16 @@ indirect enum ScriptExpression: Sendable {
   case call(ScriptExpression, [ScriptArgument])
   case unary(String, ScriptExpression)
   case binary(String, ScriptExpression, ScriptExpression)
-  case choice(ScriptExpression, ScriptExpression, otherwise: ScriptExpression)
+  case conditional(ScriptExpression, ScriptExpression, otherwise: ScriptExpression)
   /// `x = 1`, `x += 1`.
   case assign(ScriptTarget, String, ScriptExpression)
   /// `[f(x) for x in y if z]`.
-  case each(ScriptExpression, ScriptTarget, in: ScriptExpression, where: ScriptExpression?)
+  case comprehension(ScriptExpression, ScriptTarget, in: ScriptExpression, where: ScriptExpression?)
 
   /// True if the expression can create a string or list that is longer than its inputs.
-  var isMaking: Bool {
+  var allocates: Bool {
     switch self {
-    case .template, .list, .slice, .call, .binary, .each: true
+    case .template, .list, .slice, .call, .binary, .comprehension: true
     case .assign(_, let sign, _): sign != "="
     default: false
     }
@@ -45,7 +45,7 @@ indirect enum ScriptTarget: Sendable {
   case list([ScriptTarget])
   case record([(key: String, target: ScriptTarget)])
   /// A target with a default value.
-  case preset(ScriptTarget, ScriptExpression)
+  case withDefault(ScriptTarget, ScriptExpression)
   /// `*name` or `...name`: the remaining items. When nested, it is `**name`: the remaining keyword
   /// arguments.
   case rest(ScriptTarget)
@@ -63,20 +63,20 @@ indirect enum ScriptStatement: Sendable {
   /// Declares a variable in the current scope.
   case declare(ScriptTarget, ScriptExpression?, line: Int)
   case define(ScriptFunction, decorators: [ScriptExpression], line: Int)
-  case choice(
+  case conditional(
     [(condition: ScriptExpression, body: [ScriptStatement])], otherwise: [ScriptStatement])
-  case loop(ScriptExpression, [ScriptStatement])
+  case whileLoop(ScriptExpression, [ScriptStatement])
   /// A loop over a collection. `ofKeys` is true for JavaScript's `for … in`.
-  case each(ScriptTarget, in: ScriptExpression, ofKeys: Bool, [ScriptStatement])
+  case forEach(ScriptTarget, in: ScriptExpression, ofKeys: Bool, [ScriptStatement])
   /// A C-style `for` loop: initializers, condition, update and body.
-  case count([ScriptStatement], ScriptExpression?, ScriptExpression?, [ScriptStatement])
-  case attempt([ScriptStatement], [ScriptCatch], finally: [ScriptStatement])
+  case forLoop([ScriptStatement], ScriptExpression?, ScriptExpression?, [ScriptStatement])
+  case tryCatch([ScriptStatement], [ScriptCatch], finally: [ScriptStatement])
   case raise(ScriptExpression?, line: Int)
-  case give(ScriptExpression?)
-  case leave
-  case goOn
+  case returnValue(ScriptExpression?)
+  case breakLoop
+  case continueLoop
   /// `global` or `nonlocal`: assignments to these names go to the module's scope.
-  case share([String])
+  case global([String])
   /// Makes names that were just declared constant.
   case freeze([String])
   /// A block with a scope of its own.
@@ -85,7 +85,7 @@ indirect enum ScriptStatement: Sendable {
   // The parser never produces the following cases. They hold the rest of a statement that a sleep
   // interrupted.
 
-  case eachValue(ScriptTarget, ArraySlice<ScriptValue>, [ScriptStatement])
+  case forEachValue(ScriptTarget, ArraySlice<ScriptValue>, [ScriptStatement])
   /// The rest of the current iteration, followed by the remaining iterations.
   case resumedLoop([ScriptStatement], then: ScriptStatement)
   case resumedCall([ScriptStatement], scope: Int)

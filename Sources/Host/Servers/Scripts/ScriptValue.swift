@@ -64,7 +64,7 @@ struct ScriptObject: Sendable {
   /// The enclosing scope of a function or a scope.
   var parent: Int?
   /// The names that a scope has declared `global` or `nonlocal`.
-  var shared: [String] = []
+  var globalNames: [String] = []
   /// The names of a scope that cannot be assigned.
   var constants: [String] = []
   /// True for a list that Python calls a tuple.
@@ -117,7 +117,7 @@ struct ScriptMemory: Sendable {
   }
 
   /// Frees unreachable objects, such as the scopes of finished requests.
-  mutating func clean() {
+  mutating func collectGarbage() {
     let roots: [ScriptValue] = (suspension?.roots ?? []) + timers.flatMap(\.call)
     var isKept = [Bool](repeating: false, count: objects.count)
     var pending = roots + modules.map(\.value) + listeners.map { .object($0.object) }
@@ -146,6 +146,6 @@ enum ScriptStop: Error {
   /// The script exits, or waits for another machine.
   case host(ServerHalt)
   /// A feature that is not simulated.
-  case unknown(String)
+  case unsupported(String)
   case sleeping(ScriptSuspension)
 }

@@ -94,7 +94,7 @@ package struct Certificate: Hashable, Sendable {
 
   /// True if the signature verifies with the issuer's public key.
   func isSigned(by issuer: Certificate) -> Bool {
-    issuer.key.accepts(signature, of: body, algorithm: algorithm)
+    issuer.key.verifies(signature, of: body, algorithm: algorithm)
   }
 }
 
@@ -135,7 +135,7 @@ package struct CertificateBody: Sendable {
       self.key.encoded,
       extensionData.isEmpty ? [] : DER.value(0xA3, DER.value(DER.sequence, extensionData)))
     if let precomputed = Base64.decoded(known), !precomputed.isEmpty,
-      key.open.accepts(precomputed, of: body, algorithm: SignatureAlgorithm.rsaSHA256)
+      key.publicKey.verifies(precomputed, of: body, algorithm: SignatureAlgorithm.rsaSHA256)
     {
       return Certificate(DER.sequence(body, algorithm, DER.bits(precomputed)))
     }

@@ -45,7 +45,7 @@ package struct CertificateRequest: Hashable, Sendable {
     let attribute = DER.sequence(
       DER.identifier(Self.extensionRequest), DER.value(DER.set, extensionList))
     let body = DER.sequence(
-      DER.integer(0), subject.encoded, key.open.encoded,
+      DER.integer(0), subject.encoded, key.publicKey.encoded,
       DER.value(0xA0, extensions.isEmpty ? [] : attribute))
     self.init(
       DER.sequence(
@@ -55,7 +55,7 @@ package struct CertificateRequest: Hashable, Sendable {
 
   /// True when the signature proves that the requester holds the private key.
   package var isSignedByItself: Bool {
-    key.accepts(signature, of: body, algorithm: algorithm)
+    key.verifies(signature, of: body, algorithm: algorithm)
   }
 
   package var pem: String { PEM("CERTIFICATE REQUEST", encoded).text }

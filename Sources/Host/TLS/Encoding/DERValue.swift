@@ -25,7 +25,7 @@ package struct DERValue: Hashable, Sendable {
   package init?(_ input: [UInt8]) { self.init(input[...]) }
 
   /// Parses consecutive values. Returns nil if any of them is malformed.
-  static func row(_ input: ArraySlice<UInt8>) -> [DERValue]? {
+  static func parseAll(_ input: ArraySlice<UInt8>) -> [DERValue]? {
     var values: [DERValue] = []
     var rest: ArraySlice<UInt8> = input
     while !rest.isEmpty {
@@ -37,7 +37,7 @@ package struct DERValue: Hashable, Sendable {
   }
 
   /// The values in a sequence, a set or a tagged value.
-  var parts: [DERValue] { Self.row(content) ?? [] }
+  var parts: [DERValue] { Self.parseAll(content) ?? [] }
 
   /// The bytes of a nonnegative integer, without leading zeros.
   var magnitude: [UInt8] { Array(content.drop { $0 == 0 }) }

@@ -83,7 +83,7 @@ package struct SecureSession: Hashable, Sendable {
   }
 
   /// The close_notify alert, which either side sends last.
-  package mutating func farewell() -> [UInt8] { seal([1, 0], as: SecureRecord.alert) }
+  package mutating func closeNotify() -> [UInt8] { seal([1, 0], as: SecureRecord.alert) }
 
   // MARK: Receiving
 

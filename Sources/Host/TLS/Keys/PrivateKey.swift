@@ -1,7 +1,7 @@
 /// A private key parsed from PEM.
 package enum PrivateKey: Hashable, Sendable {
   case rsa(RSAKey)
-  /// A non-RSA key, which can be stored but not used to sign. `open` is its public key, if the file
+  /// A non-RSA key, which can be stored but not used to sign. `publicKey` is its public key, if the file
   /// includes it.
   case other(algorithm: String, open: [UInt8]?)
 
@@ -62,7 +62,7 @@ package enum PrivateKey: Hashable, Sendable {
 }
 
 extension RSAKey {
-  package var open: PublicKey { PublicKey(self) }
+  package var publicKey: PublicKey { PublicKey(self) }
 
   /// The key in PKCS #8 format, which OpenSSL 3 writes by default.
   package var pem: String {

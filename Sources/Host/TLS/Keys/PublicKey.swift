@@ -51,7 +51,7 @@ package struct PublicKey: Hashable, Sendable {
 
   /// Verifies a signature. Only RSA with SHA-256 is simulated; other algorithms are always
   /// accepted.
-  func accepts(_ signature: [UInt8], of text: [UInt8], algorithm: String) -> Bool {
+  func verifies(_ signature: [UInt8], of text: [UInt8], algorithm: String) -> Bool {
     guard algorithm == SignatureAlgorithm.rsaSHA256 else { return true }
     // OpenSSL also rejects larger moduli and exponents.
     guard let (modulus, exponent) = rsaNumbers, modulus.bitCount <= 16_384, exponent.bitCount <= 64,

@@ -8,7 +8,7 @@ extension Authorizer {
   /// Rejects a role or binding that grants permissions which the user lacks, unless the user has
   /// the verb `escalate` or `bind` (`pkg/registry/rbac`).
   func checkEscalation(_ record: any Record, _ request: Request) throws(Status) {
-    guard !request.client.isProgramOfCluster, record.resource.group == "rbac.authorization.k8s.io",
+    guard !request.client.isClusterComponent, record.resource.group == "rbac.authorization.k8s.io",
       !request.user.groups.contains("system:masters")
     else { return }
     var exemption = AccessAttributes(

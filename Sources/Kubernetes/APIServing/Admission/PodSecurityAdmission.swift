@@ -134,7 +134,7 @@ enum PodSecurityAdmission {
           "must be \"latest\" or \"v1.x\"")
       }
     }
-    if !errors.complaints.isEmpty {
+    if !errors.entries.isEmpty {
       throw .invalid(Namespace.resource, namespace.name, errors)
     }
   }

@@ -26,7 +26,7 @@ extension APIServer {
     return kind == aggregation.kinds?.pods ? aggregation.pods : nil
   }
 
-  package var podMetrics: MetricsAnswer {
+  package var podMetrics: MetricsResponse {
     guard store.get(APIService.self, Self.metricsService) != nil else { return .unknown }
     guard let aggregation = aggregation?.wrappedValue, aggregation.kinds != nil else {
       return .unavailable
@@ -35,7 +35,7 @@ extension APIServer {
   }
 
   /// Stores the latest metrics from metrics-server.
-  package mutating func take(_ nodes: [Object<NodeMetrics>], _ pods: [Object<PodMetrics>]) {
+  package mutating func setMetrics(_ nodes: [Object<NodeMetrics>], _ pods: [Object<PodMetrics>]) {
     if aggregation == nil { aggregation = Shared(wrappedValue: Aggregation()) }
     aggregation?.wrappedValue.nodes = nodes
     aggregation?.wrappedValue.pods = pods
@@ -43,7 +43,7 @@ extension APIServer {
 
   /// Updates each APIService's Available condition, and API discovery, if the written object can
   /// affect them.
-  mutating func reviewAggregation(_ record: any Record, _ moment: Moment) {
+  mutating func updateAggregation(_ record: any Record, _ moment: Moment) {
     let resource = record.resource
     guard
       resource === APIService.resource

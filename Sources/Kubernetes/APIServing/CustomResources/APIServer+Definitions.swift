@@ -79,8 +79,8 @@ extension APIServer {
 
   /// Updates aggregation after an object is created and, for a definition, starts to serve its
   /// kind.
-  mutating func kindCreated(_ record: any Record, _ moment: Moment) {
-    reviewAggregation(record, moment)
+  mutating func afterCreate(_ record: any Record, _ moment: Moment) {
+    updateAggregation(record, moment)
     guard let definition = record as? Object<CustomResourceDefinition> else { return }
     let kind: Int = register(CustomType(CustomDefinition(definition.body.spec)))
     discovery.append(DiscoveryChange(kind: kind, isServed: true))
@@ -106,8 +106,8 @@ extension APIServer {
   }
 
   /// The follow-up work after an object is updated: a definition's schema may have changed.
-  mutating func kindChanged(_ record: any Record, _ moment: Moment) {
-    reviewAggregation(record, moment)
+  mutating func afterUpdate(_ record: any Record, _ moment: Moment) {
+    updateAggregation(record, moment)
     if let definition = record as? Object<CustomResourceDefinition> {
       guard let kind = kindIndex(of: definition.body.spec) else { return }
       types[kind] = CustomType(CustomDefinition(definition.body.spec))
@@ -122,8 +122,8 @@ extension APIServer {
   }
 
   /// The follow-up work after an object is deleted: a definition may be removed with its last custom object.
-  mutating func kindDeleted(_ record: any Record, _ moment: Moment) {
-    reviewAggregation(record, moment)
+  mutating func afterDelete(_ record: any Record, _ moment: Moment) {
+    updateAggregation(record, moment)
     if let definition = record as? Object<CustomResourceDefinition> {
       guard let kind = kindIndex(of: definition.body.spec) else { return }
       discovery.append(DiscoveryChange(kind: kind, isServed: false))

@@ -18,7 +18,7 @@ extension APIServer {
     var request: Request = request
     var warnings: [String] = []
     request.fieldValidation = .ignore
-    let schema = FieldPlace.root(of: type)
+    let schema = SchemaNode.root(of: type)
     let fields = FieldSet.named(by: configuration, schema)
       .without(ManagedPaths.ignored(request, type.resource))
     let manager = FieldManagers.Manager(
@@ -28,7 +28,7 @@ extension APIServer {
       return try createApplied(configuration, fields, manager, request, moment)
     }
     let live = old.tree
-    var managers = Self.folded(FieldManagers(old.metadata), old, type)
+    var managers = Self.addingComponentFields(FieldManagers(old.metadata), old, type)
     let previouslyApplied =
       managers.index(of: manager).map { managers.all[$0].fields } ?? FieldSet()
     let kept = managers.fields(without: manager).union(fields)
@@ -139,7 +139,7 @@ enum LastApplied {
   /// True if all conflicting fields still have the values that the last-applied annotation records.
   static func allows(
     _ conflicts: [(manager: FieldManagers.Manager, fields: FieldSet)],
-    of manager: FieldManagers.Manager, live: any Record, _ schema: FieldPlace
+    of manager: FieldManagers.Manager, live: any Record, _ schema: SchemaNode
   ) -> Bool {
     guard manager.name == "kubectl", let text = live.metadata.annotations[annotation],
       let applied = try? Value(json: text)

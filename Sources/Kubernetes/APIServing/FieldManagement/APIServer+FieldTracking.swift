@@ -8,7 +8,7 @@ extension APIServer {
   /// True if a request updates `managedFields` immediately, which applies only to JSON bodies from
   /// command-line clients.
   ///
-  /// For speed, components' writes are not tracked. `folded` attributes their fields later, when a
+  /// For speed, components' writes are not tracked. `addingComponentFields` attributes their fields later, when a
   /// client next writes or shows the object.
   func isTracked(_ request: Request) -> Bool {
     guard case .process = request.client, case .tree = request.body else { return false }
@@ -28,10 +28,10 @@ extension APIServer {
     let type = types[request.kind]
     // Adding the components' entries would turn a no-op write into a change.
     if let old, type.isSame(new, old) { return new }
-    let schema = FieldPlace.root(of: type)
+    let schema = SchemaNode.root(of: type)
     var metadata = new.metadata
     var managers = FieldManagers(metadata)
-    if let old { managers = Self.folded(managers, old, type) }
+    if let old { managers = Self.addingComponentFields(managers, old, type) }
     let before = old.map(\.tree) ?? Self.blank(type)
     let comparison = FieldComparison(from: before, to: new.tree, schema)
       .without(ManagedPaths.ignored(request, type.resource))
@@ -53,16 +53,16 @@ extension APIServer {
   /// An object whose `managedFields` include what components have written, for showing them.
   package static func withAllManagers(_ record: any Record, _ type: any KindType) -> any Record {
     var metadata = record.metadata
-    metadata.managedFields = folded(FieldManagers(metadata), record, type).entries
+    metadata.managedFields = addingComponentFields(FieldManagers(metadata), record, type).entries
     return record.replacingMetadata(metadata)
   }
 
   /// Attributes the fields that no manager owns to the component that normally writes them.
-  static func folded(
+  static func addingComponentFields(
     _ managers: FieldManagers, _ record: any Record, _ type: any KindType
   ) -> FieldManagers {
     var result = managers
-    let schema = FieldPlace.root(of: type)
+    let schema = SchemaNode.root(of: type)
     let live = FieldComparison(from: blank(type), to: record.tree, schema).written
       .without(ManagedPaths.identity)
     let unowned = live.subtracting(managers.fields())

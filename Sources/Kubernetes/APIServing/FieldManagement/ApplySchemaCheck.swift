@@ -12,8 +12,8 @@ struct ApplySchemaCheck {
     var check = ApplySchemaCheck(minor: minor)
     var content: Value = tree
     for name in ["apiVersion", "kind", "metadata"] { content[name] = nil }
-    check.visit(tree["metadata"] ?? .null, FieldPlace(shape: Metadata.shape), ".metadata")
-    check.visit(content, FieldPlace(shape: .structure { structure }), "")
+    check.visit(tree["metadata"] ?? .null, SchemaNode(shape: Metadata.shape), ".metadata")
+    check.visit(content, SchemaNode(shape: .structure { structure }), "")
     if check.problems.isEmpty { return }
     let lines: [String] = (check.problems.count > 1 ? ["errors:"] : []) + check.problems
     throw Status(
@@ -22,7 +22,7 @@ struct ApplySchemaCheck {
 
   /// `isOpen` is true below an object that keeps unknown fields: there, undeclared ones are pruned without an error.
   private mutating func visit(
-    _ value: Value, _ schema: FieldPlace, _ path: String, isOpen: Bool = false
+    _ value: Value, _ schema: SchemaNode, _ path: String, isOpen: Bool = false
   ) {
     func expected(_ text: String) { problems.append("\(path): expected \(text)") }
     switch (schema.shape, value) {
@@ -32,14 +32,14 @@ struct ApplySchemaCheck {
       visit(items, of: inner, schema, path, isOpen: isOpen)
     case (.map(let inner), .object(let members)):
       for (name, member) in members {
-        visit(member, FieldPlace(shape: inner), path + "." + name, isOpen: isOpen)
+        visit(member, SchemaNode(shape: inner), path + "." + name, isOpen: isOpen)
       }
     case (.structure(let make), .object(let members)):
       let structure: Structure = make()
       let isOpen: Bool = isOpen || structure.isOpen || structure.fields.isEmpty && !path.isEmpty
       for (name, member) in members {
         if let field = structure.field(name, in: minor) {
-          let inner = FieldPlace(shape: field.shape, merging: field.merging)
+          let inner = SchemaNode(shape: field.shape, merging: field.merging)
           visit(member, inner, path + "." + name, isOpen: isOpen)
         } else if !isOpen {
           return problems.append("\(path).\(name): field not declared in schema")
@@ -56,7 +56,7 @@ struct ApplySchemaCheck {
   }
 
   private mutating func visit(
-    _ items: [Value], of shape: Shape, _ schema: FieldPlace, _ path: String, isOpen: Bool
+    _ items: [Value], of shape: Shape, _ schema: SchemaNode, _ path: String, isOpen: Bool
   ) {
     var seen = Set<String>()
     for (index, item) in items.enumerated() {
@@ -70,7 +70,7 @@ struct ApplySchemaCheck {
       if !seen.insert(step).inserted {
         problems.append("\(path): duplicate entries for key \(step)")
       }
-      visit(item, FieldPlace(shape: shape), path + step, isOpen: isOpen)
+      visit(item, SchemaNode(shape: shape), path + step, isOpen: isOpen)
     }
   }
 }

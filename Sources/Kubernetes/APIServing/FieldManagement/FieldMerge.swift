@@ -3,7 +3,7 @@ import Tree
 /// The two steps of server-side apply: merging a configuration into the live object, and pruning
 /// the fields that its manager no longer sets.
 enum FieldMerge {
-  static func merge(_ live: Value, _ desired: Value, _ schema: FieldPlace) -> Value {
+  static func merge(_ live: Value, _ desired: Value, _ schema: SchemaNode) -> Value {
     if schema.hasMembers, case .object(var members) = live, case .object(let changes) = desired {
       for (name, value) in changes {
         guard let inner = schema.member(name), let old = members[name] else {
@@ -24,7 +24,7 @@ enum FieldMerge {
   /// Merges lists. Elements that `desired` lacks keep their position, and the others follow the
   /// order of `desired`.
   private static func merge(
-    _ live: [Value], _ desired: [Value], _ schema: FieldPlace, _ inner: FieldPlace
+    _ live: [Value], _ desired: [Value], _ schema: SchemaNode, _ inner: SchemaNode
   ) -> [Value] {
     let liveSteps = live.map(schema.step)
     var rest = desired.map { (step: schema.step(to: $0), value: $0) }[...]
@@ -51,7 +51,7 @@ enum FieldMerge {
   /// Removes the fields that are in `dropped` but not in `kept`. Returns nil if that empties a
   /// container that is not itself kept.
   static func prune(
-    _ tree: Value, _ dropped: FieldSet, kept: FieldSet, _ schema: FieldPlace
+    _ tree: Value, _ dropped: FieldSet, kept: FieldSet, _ schema: SchemaNode
   ) -> Value? {
     switch tree {
     case .object(let members) where schema.hasMembers:
@@ -78,7 +78,7 @@ enum FieldMerge {
   }
 
   private static func remainder(
-    of value: Value, _ lost: FieldSet, _ kept: FieldSet, _ schema: FieldPlace
+    of value: Value, _ lost: FieldSet, _ kept: FieldSet, _ schema: SchemaNode
   ) -> Value? {
     if lost.isMember, kept.isEmpty { return nil }
     return prune(value, lost, kept: kept, schema)

@@ -3,7 +3,7 @@ import Tree
 extension FieldSet {
   /// The fields that an applied configuration sets (`ToFieldSet`): leaves, list elements and map
   /// entries.
-  static func named(by tree: Value, _ schema: FieldPlace) -> FieldSet {
+  static func named(by tree: Value, _ schema: SchemaNode) -> FieldSet {
     switch tree {
     case .object(let members) where schema.hasMembers:
       var set = FieldSet()
@@ -29,7 +29,7 @@ extension FieldSet {
   }
 
   /// Every path in a tree, including intermediate ones.
-  static func all(of tree: Value, _ schema: FieldPlace) -> FieldSet {
+  static func all(of tree: Value, _ schema: SchemaNode) -> FieldSet {
     var set = FieldSet(isMember: true)
     switch tree {
     case .object(let members):
@@ -55,7 +55,7 @@ struct FieldComparison {
 
   init() {}
 
-  init(from old: Value?, to new: Value?, _ schema: FieldPlace) {
+  init(from old: Value?, to new: Value?, _ schema: SchemaNode) {
     switch (old, new) {
     case (nil, nil): break
     case (nil, let new?): added = .all(of: new, schema)
@@ -64,7 +64,7 @@ struct FieldComparison {
     }
   }
 
-  private mutating func compare(_ old: Value, _ new: Value, _ schema: FieldPlace) {
+  private mutating func compare(_ old: Value, _ new: Value, _ schema: SchemaNode) {
     if schema.hasMembers, let before = old.members, let after = new.members {
       for name in Fields((before.names + after.names).map { ($0, .null) }).names {
         guard let inner = schema.member(name) else { continue }

@@ -47,7 +47,7 @@ extension APIServer {
       return value[String(computeResource)].map { "\"\(computeResource)\":" + $0.json() }
     }
     let evidence = Evidence.kubectl(
-      "get \(workload.resource.word) \(workload.name) -o jsonpath='{..\(name)}'",
+      "get \(workload.resource.cliName) \(workload.name) -o jsonpath='{..\(name)}'",
       in: workload.namespace, shows: shown.first ?? "")
     // Another container's value is no evidence of what this one lacks.
     if case .missing = rule, !shown.isEmpty, let computeResource {
@@ -58,7 +58,7 @@ extension APIServer {
       }
       guard let path = container?.path.text else { return [] }
       let query: String =
-        "get \(workload.resource.word) \(workload.name) -o jsonpath='{.\(path).resources.\(name)}'"
+        "get \(workload.resource.cliName) \(workload.name) -o jsonpath='{.\(path).resources.\(name)}'"
       return [Evidence.kubectl(query, in: workload.namespace).lacking(String(computeResource))]
     }
     guard shown.isEmpty else { return [evidence] }
@@ -101,7 +101,7 @@ extension APIServer {
         fix: Text(
           "Use kubectl apply, delete it first, or rename it", "改用 kubectl apply、先删除它，或换个名称"),
         evidence: [
-          .kubectl("get " + type.resource.word, in: request.namespace, shows: old?.name ?? "")
+          .kubectl("get " + type.resource.cliName, in: request.namespace, shows: old?.name ?? "")
         ])
       return [
         reason.blocked(by: old.flatMap { $0.metadata.isBeingDeleted ? [.init($0)] : [] } ?? [])

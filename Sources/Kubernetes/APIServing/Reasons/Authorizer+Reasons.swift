@@ -67,7 +67,7 @@ extension Authorizer {
         fix: Text("Grant a rule with \(request.rule)", "授予一条含有 \(request.rule) 的规则"),
         evidence: [
           .kubectl(
-            "get \(binding.resource.word) \(binding.name)", in: binding.namespace,
+            "get \(binding.resource.cliName) \(binding.name)", in: binding.namespace,
             shows: role.resource.kind + "/" + role.name), .yaml(role, shows: field + ":"),
         ])
       return (distance, reason.owned(by: .init(role)))
@@ -147,7 +147,7 @@ extension Authorizer {
       (kind == Catalog.serviceAccounts ? key.namespace : resource.kind) + "/" + key.name
     reason.evidence.insert(
       .kubectl(
-        "get \(binding.resource.word) \(binding.name) -o wide", in: binding.namespace,
+        "get \(binding.resource.cliName) \(binding.name) -o wide", in: binding.namespace,
         shows: reference), at: 0)
     return [reason]
   }

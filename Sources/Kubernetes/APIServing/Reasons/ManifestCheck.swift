@@ -28,16 +28,16 @@ package struct ManifestCheck {
     if let first = status.causes.first, first.field != "patch" {
       return status.causes.prefix(3).map { reason(for: $0, in: kind + " " + status.name) }
     }
-    return misfits().map { $0.reason() }
+    return schemaFaults().map { $0.reason() }
   }
 
   /// The unknown fields, and the values of the wrong type.
-  package func misfits() -> [Fault] {
+  package func schemaFaults() -> [Fault] {
     guard var body = manifest.object, !OlderVersion.isOlder(manifest) else { return [] }
     body["apiVersion"] = nil
     body["kind"] = nil
-    return misfits(body.take("metadata") ?? .null, Metadata.shape, ["metadata"], "metadata")
-      + misfits(.object(body), root, [], "")
+    return schemaFaults(body.take("metadata") ?? .null, Metadata.shape, ["metadata"], "metadata")
+      + schemaFaults(.object(body), root, [], "")
   }
 
   /// The remark for an unknown field in a request that succeeded without it.
@@ -163,22 +163,22 @@ package struct ManifestCheck {
 
   /// Checks a value against its shape. `path` holds the member names only, and `fieldPath` also has
   /// the list indexes.
-  private func misfits(_ value: Value, _ shape: Shape, _ path: [String], _ fieldPath: String)
+  private func schemaFaults(_ value: Value, _ shape: Shape, _ path: [String], _ fieldPath: String)
     -> [Fault]
   {
     var fix = Text("Write a value of that type", "改为该类型的值")
     let isEncoded: Bool = path.count == 2 && path[0] == (kind == "Secret" ? "data" : "binaryData")
     switch (shape, value) {
     case (.list(let inner), .array(let items)):
-      return items.enumerated().flatMap { misfits($1, inner, path, "\(fieldPath)[\($0)]") }
+      return items.enumerated().flatMap { schemaFaults($1, inner, path, "\(fieldPath)[\($0)]") }
     case (.map(let inner), .object(let map)):
-      return map.flatMap { misfits($1, inner, path + [$0], fieldPath + "." + $0) }
+      return map.flatMap { schemaFaults($1, inner, path + [$0], fieldPath + "." + $0) }
     case (.structure(let make), .object(let members)):
       // A patch's directives begin with a dollar sign.
       return members.filter { !$0.key.hasPrefix("$") }.flatMap { name, member -> [Fault] in
         let field: String = fieldPath.isEmpty ? name : fieldPath + "." + name
         if let declared = make().field(name, in: minor) {
-          return misfits(member, declared.shape, path + [name], field)
+          return schemaFaults(member, declared.shape, path + [name], field)
         }
         let reason = { unknown(name, member, among: make().fields.map(\.name), path, at: field) }
         return [(field, reason)]

@@ -26,7 +26,7 @@ struct CalicoChain: Sendable {
   }
 
   var text: String {
-    let hashes = CalicoName.marks(of: name, lines.map { $0.text(name, "HASH") })
+    let hashes = CalicoName.ruleHashes(of: name, lines.map { $0.text(name, "HASH") })
     return zip(lines, hashes).map { line, hash in
       line.text(name, "-m comment --comment \"cali:\(hash)\"") + "\n"
     }.joined()

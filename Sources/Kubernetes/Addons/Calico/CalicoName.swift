@@ -30,7 +30,7 @@ package enum CalicoName {
 
   /// The hashes for the comments of a chain's rules. Each also covers all earlier rules
   /// (`RuleHashes`).
-  static func marks(of chain: String, _ rules: [String]) -> [String] {
+  static func ruleHashes(of chain: String, _ rules: [String]) -> [String] {
     var hash = SHA256.shortBytes(of: Array(chain.utf8))
     return rules.map { rule in
       hash = SHA256.shortBytes(of: hash + Array(rule.utf8))

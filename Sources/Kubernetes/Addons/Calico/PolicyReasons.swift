@@ -161,7 +161,7 @@ extension Store {
       return Reason(
         .init(policy), .mismatch(.selector(field), wanted: miss.wanted, found: miss.found),
         Text(
-          "The \(field) \(selector) in \(policy.title) matches no \(kind.word); the nearest is \(near.name) (\(found))",
+          "The \(field) \(selector) in \(policy.title) matches no \(kind.cliName); the nearest is \(near.name) (\(found))",
           "\(policy.title) 的 \(field) \(selector) 没有匹配任何 \(kind.kind)；最接近的是 \(near.name)（\(found)）"),
         severity: isSameValue || Spelling.distance(found, miss.wanted) == 1 ? .fault : .remark,
         fix: Text("Correct the selector, or add that label", "改正选择器，或添加该标签"),

@@ -53,7 +53,7 @@ struct GatewayGraph: Sendable {
           && GatewayListener.protocols.contains($0.scheme)
       }
       if hasProtocolConflict {
-        gateway.listeners[index].refuse(GatewayConditions.listenerConflict(on: listener.port))
+        gateway.listeners[index].invalidate(GatewayConditions.listenerConflict(on: listener.port))
       }
     }
     return gateway

@@ -10,7 +10,7 @@ struct GatewayListener: Sendable {
   /// The hostname; empty for any host.
   let host: String
   /// `allowedRoutes.namespaces.from`: `Same`, `All` or `Selector`.
-  let origin: String
+  let allowedNamespaces: String
   let selector: Selector
   /// The route kinds that may attach (`allowedRoutes.kinds`).
   let kinds: [Value]
@@ -29,7 +29,7 @@ struct GatewayListener: Sendable {
     scheme = tree["protocol"]?.string ?? ""
     host = tree["hostname"]?.string ?? ""
     let namespaces = tree["allowedRoutes"]?["namespaces"]
-    origin = namespaces?["from"]?.string ?? "Same"
+    allowedNamespaces = namespaces?["from"]?.string ?? "Same"
     let labels = namespaces?["selector"].flatMap { try? LabelSelector(tree: $0) }
     selector = labels?.requirements ?? .nothing
     let defaultKinds = Self.routeKinds.map { kind -> Value in
@@ -38,7 +38,7 @@ struct GatewayListener: Sendable {
     kinds = tree["allowedRoutes"]?["kinds"]?.array ?? defaultKinds
   }
 
-  mutating func refuse(_ conditions: [StandardCondition]) {
+  mutating func invalidate(_ conditions: [StandardCondition]) {
     self.conditions.add(conditions)
     isValid = false
   }
@@ -47,7 +47,7 @@ struct GatewayListener: Sendable {
   /// between listeners.
   mutating func validate(_ tree: Value, in namespace: String, _ references: GatewayReferences) {
     guard Self.protocols.contains(scheme) else {
-      return refuse(
+      return invalidate(
         GatewayConditions.listenerRefused(
           "UnsupportedProtocol",
           "protocol: Unsupported value: \(quoted(scheme)): supported values: \"HTTP\", \"HTTPS\", \"TLS\""
@@ -57,24 +57,24 @@ struct GatewayListener: Sendable {
       let name: String =
         (unsupported["group"]?.string ?? GatewayGraph.group) + "/"
         + (unsupported["kind"]?.string ?? "")
-      return refuse(
+      return invalidate(
         GatewayConditions.routeKindRefused(
           "Unsupported route kind for protocol \(scheme) \(quoted(name))"))
     }
     let tls = tree["tls"]
     if scheme == "HTTP" {
       guard tls != nil else { return }
-      return refuse(
+      return invalidate(
         GatewayConditions.listenerRefused(
           "UnsupportedValue", "tls: Forbidden: tls is not supported for HTTP listener"))
     }
     guard let tls else {
-      return refuse(
+      return invalidate(
         GatewayConditions.listenerRefused(
           "UnsupportedValue", "TLS: Required value: tls must be defined for HTTPS listener"))
     }
     guard let reference = tls["certificateRefs"]?[0] else {
-      return refuse(
+      return invalidate(
         GatewayConditions.certificateRefused(
           "InvalidCertificateRef",
           "tls.certificateRefs: Required value: certificateRefs must be defined for TLS mode terminate"
@@ -82,7 +82,7 @@ struct GatewayListener: Sendable {
     }
     for (field, supported) in [("kind", "Secret"), ("group", "")] {
       guard let actual = reference[field]?.string, actual != supported else { continue }
-      return refuse(
+      return invalidate(
         GatewayConditions.certificateRefused(
           "InvalidCertificateRef",
           "tls.certificateRefs[0].\(field): Unsupported value: \(quoted(actual)): supported values: \(quoted(supported))"
@@ -93,13 +93,13 @@ struct GatewayListener: Sendable {
     if key.namespace != namespace,
       !references.allow("Secret", key, from: "Gateway", in: namespace)
     {
-      return refuse(
+      return invalidate(
         GatewayConditions.certificateRefused(
           "RefNotPermitted",
           "Certificate ref to secret \(key.text) not permitted by any ReferenceGrant"))
     }
     if let problem = references.problem(ofCertificate: key) {
-      return refuse(
+      return invalidate(
         GatewayConditions.certificateRefused(
           "InvalidCertificateRef",
           "tls.certificateRefs[0]: Invalid value: \(quoted(key.text)): \(problem)"))
@@ -116,7 +116,7 @@ struct GatewayListener: Sendable {
   func allows(_ kind: String, in namespace: Object<Namespace>?, gateway: String) -> Bool {
     guard kinds.allSatisfy(Self.isSupported), kinds.contains(where: { $0["kind"]?.string == kind })
     else { return false }
-    switch origin {
+    switch allowedNamespaces {
     case "All": return true
     case "Selector": return selector.matches(namespace?.metadata.labels ?? StringMap())
     default: return namespace?.name == gateway

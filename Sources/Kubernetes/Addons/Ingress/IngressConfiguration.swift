@@ -223,7 +223,7 @@ package struct IngressConfiguration: Sendable {
       text.line("listen 443\(isDefault ? " default_server" : "") ssl;")
       for line in server.certificate?.warnings ?? [] { text.line(IngressNginx.warning + line) }
       for name in ["ssl_certificate", "ssl_certificate_key"] {
-        text.line("\(name) \(server.certificate?.path ?? IngressFiles.fake);")
+        text.line("\(name) \(server.certificate?.path ?? IngressFiles.fakeCertificatePath);")
       }
       if server.certificate != nil {
         text.line("add_header Strict-Transport-Security $hsts always;")

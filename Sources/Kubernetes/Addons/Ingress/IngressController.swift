@@ -35,7 +35,7 @@ struct IngressController: ControllerProgram {
     reportChanges(served: ingresses, &context)
     guard context.now >= (nextStatus ?? context.now) else { return }
     nextStatus = context.now + Self.interval
-    context.again(after: Self.interval)
+    context.requeue(after: Self.interval)
     guard context.isLeading else { return }
     let published = addresses(context)
     for ingress in ingresses {

@@ -9,7 +9,7 @@ import Tree
 /// files from the cluster's objects on demand.
 package struct IngressFiles: FileLayer {
   static let folder = "/etc/ingress-controller/ssl"
-  static let fake = folder + "/default-fake-certificate.pem"
+  static let fakeCertificatePath = folder + "/default-fake-certificate.pem"
   static let authFolder: String = "/etc/ingress-controller/auth"
   private static let configuration = "/etc/nginx/nginx.conf"
 
@@ -24,7 +24,7 @@ package struct IngressFiles: FileLayer {
       return owner.flatMap(source.passwords).map { .node(FileNode(.text($0))) }
     }
     if path == Self.configuration { return .node(FileNode { source.configuration() }) }
-    if path == Self.fake { return .node(FileNode { FakeCertificate.text }) }
+    if path == Self.fakeCertificatePath { return .node(FileNode { FakeCertificate.text }) }
     guard path.hasPrefix(Self.folder) else { return nil }
     let secret: Object<Secret>? = secrets().first { Self.path(ofCertificate: $0.key) == path }
     return secret.map { .node(FileNode(.text($0.keyPairText))) }
@@ -38,7 +38,7 @@ package struct IngressFiles: FileLayer {
         .filter { $0.authSecret != nil }.map { FilePath.split($0.authFile).name }
     }
     if folder == Self.folder {
-      return ([Self.fake] + secrets().map { Self.path(ofCertificate: $0.key) })
+      return ([Self.fakeCertificatePath] + secrets().map { Self.path(ofCertificate: $0.key) })
         .map { String($0.dropFirst(folder.count + 1)) }
     }
     return (Self.folder + "/").hasPrefix(folder + "/")

@@ -29,7 +29,7 @@ extension IngressStore {
   }
 
   /// Why no controller serves an Ingress; nil if one does.
-  package func neglect(of ingress: Object<Ingress>) -> Reason? {
+  package func unservedReason(of ingress: Object<Ingress>) -> Reason? {
     let title: String = ingress.title
     let classes: [String] = classes
     let listing: [Evidence] = [Evidence("kubectl get ingressclass", shows: classes.first ?? "")]
@@ -85,7 +85,7 @@ extension IngressStore {
   /// Why a host gets the controller's default certificate instead of the one in a Secret.
   package func certificateReason(for host: String, _ ingress: Object<Ingress>) -> Reason? {
     guard host != "", let served = certificate(for: host, ingress),
-      served.path == IngressFiles.fake,
+      served.path == IngressFiles.fakeCertificatePath,
       let name = served.secret ?? ingress.spec.tls.first?.secretName, !name.isEmpty
     else { return nil }
     let key = ObjectKey(ingress.namespace, name)

@@ -16,7 +16,7 @@ extension Object where K == Secret {
 
 /// The certificate that the controller serves for a host, with the warnings that it logs.
 package struct IngressCertificate: Hashable, Sendable {
-  package var path = IngressFiles.fake
+  package var path = IngressFiles.fakeCertificatePath
   package var warnings: [String] = []
   /// The Secret that the Ingress names for the host, and the hosts of its certificate.
   var secret: String?, hosts: [String] = []

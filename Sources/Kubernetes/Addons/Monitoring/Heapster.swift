@@ -21,7 +21,7 @@ package struct Heapster: ControllerProgram {
       context.collect(HeapsterScrape(nodes: context.all(Node.self).map(\.name), options: options))
     }
     due = context.now + options.resolution
-    context.again(after: options.resolution)
+    context.requeue(after: options.resolution)
   }
 }
 

@@ -78,12 +78,12 @@ package enum MetricsScraper {
           "\"Failed to scrape node\" err=\(goQuoted(problem)) node=\"\(node)\"",
           Timestamp(microseconds: env.now.unixMicroseconds))
         ContainerLogging.appendLog(
-          [ServerHost.LogPiece(text: line + "\n", isError: true)], at: place, &env)
+          [ServerHost.LogEntry(text: line + "\n", isError: true)], at: place, &env)
         continue
       }
       reached.append(node)
     }
-    server.look(hasFound: !reached.isEmpty)
+    server.recordScrape(hasFound: !reached.isEmpty)
     env.runtime.servers[place]?[0].server = server
     return reached
   }
@@ -119,7 +119,9 @@ package enum MetricsScraper {
   }
 
   /// Why a pod of metrics-server rejects every kubelet; nil for other pods.
-  package static func distrust(of pod: Object<Pod>, _ env: some MonitoringEnvironment) -> Reason? {
+  package static func certificateReason(of pod: Object<Pod>, _ env: some MonitoringEnvironment)
+    -> Reason?
+  {
     let place = Place.container(node: pod.spec.nodeName, pod: pod.uid, name: "metrics-server")
     guard let server = env.runtime.servers[place]?.first?.server as? MetricsServer,
       env.hasSelfSignedKubelets, !server.trustsAnyKubelet
@@ -190,7 +192,7 @@ package enum MetricsScraper {
     of place: ProcessContext.Place, span: Int64, writes: Int64,
     _ env: inout some MonitoringEnvironment
   ) -> (cpu: Int64, memory: Int64) {
-    let microcores = (env.runtime.cpuShares[place]?.news() ?? 0) *| 1_000_000 / span
+    let microcores = (env.runtime.cpuQuotas[place]?.takeNewUsage() ?? 0) *| 1_000_000 / span
     // The CPU time of one write to the store, in microseconds.
     let program: String = env.runtimeContainer(at: place)?.words.first ?? ""
     let name = FilePath.split(program).name

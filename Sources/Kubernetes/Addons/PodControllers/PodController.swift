@@ -74,7 +74,7 @@ package struct PodController: Sendable {
     _ response: Response, _ ticket: Ticket, _ effects: inout Effects
   ) -> String? {
     let problem = response.failure.map { "\"error\": \"\($0.message)\"" }
-    if let kind = ticket.watchedKind, let failure = response.failure, !failure.isSilence {
+    if let kind = ticket.watchedKind, let failure = response.failure, !failure.isNoResponse {
       // Retry a refused watch: a role may allow it later.
       effects.wake(component, .reflect(kind: kind), after: .seconds(5), background: true)
       return problem

@@ -84,7 +84,7 @@ package struct ReconcileContext: Sendable {
   /// Updates an object's status, unless only its conditions' transition times would change.
   mutating func setStatus(_ record: any Record, to status: Value, _ kind: Int) {
     var tree = record.tree
-    if ConditionText.isSame(tree["status"] ?? .null, status) { return }
+    if StatusComparison.isSame(tree["status"] ?? .null, status) { return }
     tree["status"] = status
     update(record, to: tree, kind, subresource: "status")
   }
@@ -115,7 +115,7 @@ package struct ReconcileContext: Sendable {
   mutating func log(_ line: String) { lines.append(line) }
 
   /// Reconciles again after a delay, even when nothing has changed.
-  mutating func again(after delay: Milliseconds) {
+  mutating func requeue(after delay: Milliseconds) {
     self.delay = min(self.delay ?? delay, delay)
   }
 }
@@ -141,7 +141,7 @@ package struct ContainerConfiguration: Hashable, Sendable {
 }
 
 /// Compares statuses that contain conditions.
-enum ConditionText {
+enum StatusComparison {
   /// True if two statuses are equal apart from `lastTransitionTime`.
   static func isSame(_ left: Value, _ right: Value) -> Bool {
     withoutTransitionTimes(left) == withoutTransitionTimes(right)

@@ -38,7 +38,7 @@ enum NetworkAgents {
   ) {
     let time = Timestamp(microseconds: env.now.unixMicroseconds).klogText
     ContainerLogging.appendLog(
-      [ServerHost.LogPiece(text: "\(level)\(time)       1 \(text)\n", isError: true)], at: place,
+      [ServerHost.LogEntry(text: "\(level)\(time)       1 \(text)\n", isError: true)], at: place,
       &env)
   }
 

@@ -8,7 +8,7 @@ import Wire
 // Routes the events of a node's network agents and CNI plugins.
 extension World: NetworkAgentEnvironment {
   /// Starts the agent in a running container. Returns false if it exits because of its configuration.
-  mutating func startsAgent(
+  mutating func startAgent(
     _ program: String, in container: (pod: String, container: String), on node: String,
     cause: EventID?
   ) -> Bool {
@@ -74,7 +74,7 @@ extension World: NetworkAgentEnvironment {
   }
 
   /// True when an agent on the pod's node enforces NetworkPolicies for the pod.
-  package func isPoliced(_ pod: Object<Pod>) -> Bool {
+  package func enforcesPolicies(_ pod: Object<Pod>) -> Bool {
     isRouted(pod) && calico[pod.spec.nodeName]?.rules != nil
   }
 

@@ -10,7 +10,7 @@ protocol ConnectionEnvironment: ServerEnvironment, EndpointSource {
   func address(of place: ProcessContext.Place) -> String?
   func networkNamespace(at place: ProcessContext.Place) -> NamespaceID?
   /// The delay of a container's responses, in microseconds.
-  func wait(for place: ProcessContext.Place) -> Int64
+  func responseDelay(for place: ProcessContext.Place) -> Int64
 
   mutating func provideNames(at place: ProcessContext.Place, in namespace: NamespaceID)
   mutating func changeFabric(cause: EventID?, _ work: (inout Fabric) -> Void)

@@ -7,7 +7,7 @@ import Wire
 
 /// A server's upstream request in flight as frames, and the client that waits for the server's response.
 struct PendingExchange: Sendable {
-  let question: ServiceRequest
+  let incoming: ServiceRequest
   let place: ProcessContext.Place
   /// The responses to the server's earlier upstream requests for this client.
   let answers: [UpstreamResponse]
@@ -18,7 +18,7 @@ struct PendingExchange: Sendable {
 /// Requests that reach containers' servers as frames, and the upstream requests that those servers make.
 enum ConnectionHandler {
   /// The most upstream requests that a server may make before it responds.
-  private static let mostQuestions: Int = 200
+  private static let maxUpstreamRequests: Int = 200
   /// The most concurrent upstream requests of a server: half of nginx's `worker_connections`.
   private static let mostExchanges: Int = 512
 
@@ -60,13 +60,13 @@ enum ConnectionHandler {
       if session != nil {
         sealed = handshakeBytes
         if !bytes.isEmpty { sealed += session?.seal(bytes) ?? [] }
-        if closes { sealed += session?.farewell() ?? [] }
+        if closes { sealed += session?.closeNotify() ?? [] }
       }
       env.reply(
         sealed, to: incoming, closes: closes, session: session,
-        afterMicroseconds: env.wait(for: place), cause: cause)
-    case .answered(.more): break
-    case .waits where answers.count >= mostQuestions, .refused:
+        afterMicroseconds: env.responseDelay(for: place), cause: cause)
+    case .answered(.incomplete): break
+    case .waits where answers.count >= maxUpstreamRequests, .refused:
       env.reply([], to: incoming, closes: true, cause: cause)
     case .waits(let upstream):
       startExchange(upstream, for: incoming, at: place, answers: answers, cause: cause, &env)
@@ -94,7 +94,7 @@ enum ConnectionHandler {
     if let openCount = env.network?.exchanges.values.count(where: { $0.place == place }),
       openCount >= Self.mostExchanges
     {
-      return env.serve(incoming, answers: answers + [.noRoom], cause: cause)
+      return env.serve(incoming, answers: answers + [.tooManyConnections], cause: cause)
     }
     var arguments = ["exchange"]
     var input = ""
@@ -119,7 +119,7 @@ enum ConnectionHandler {
     }
     guard let number = id?.number else { return }
     env.network?.exchanges[number] = PendingExchange(
-      question: incoming, place: place, answers: answers, isName: isName)
+      incoming: incoming, place: place, answers: answers, isName: isName)
     env.beginRequest(of: number, from: place, by: nil, for: incoming)
     finishExchange(number, cause: cause, &env)
   }
@@ -150,7 +150,7 @@ enum ConnectionHandler {
       case Exchange.notSecure: .notSecure
       default: .unreachable
       }
-    env.serve(exchange.question, answers: exchange.answers + [answer], cause: cause)
+    env.serve(exchange.incoming, answers: exchange.answers + [answer], cause: cause)
   }
 }
 

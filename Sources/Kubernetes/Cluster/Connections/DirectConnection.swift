@@ -44,7 +44,7 @@ enum DirectConnection {
       ) { decided(target.place, target.port, $0) }
       switch outcome {
       case .answered(.bytes(let bytes, _)): return bytes
-      case .answered(.more): return []
+      case .answered(.incomplete): return []
       case .refused: return nil
       case .waits(let upstream):
         guard answers.count < 100 else { return [] }

@@ -120,7 +120,7 @@ extension World {
     var sent: SentRequest = request(from: place, by: process)
     var served: ServiceRequest? = incoming
     if let process, case .exchange(let exchange) = processes[process].role {
-      served = exchange.question
+      served = exchange.incoming
     }
     sent.tool = tool
     sent.client = served.flatMap(sender).flatMap { requests.running[$0].tool }
@@ -139,8 +139,8 @@ extension World {
   }
 
   mutating func noteAPIRequest(_ exchange: APIExchange) {
-    guard let index = sender(of: exchange.question) else { return }
-    requests.running[index].follow(exchange.question.lineage)
+    guard let index = sender(of: exchange.incoming) else { return }
+    requests.running[index].follow(exchange.incoming.lineage)
     requests.running[index].apiRequest = exchange.content
   }
 

@@ -39,7 +39,7 @@ extension PlaceholderServer.Task {
     } else if case .container(let host, _, let id) = place, let engine = docker.engine(on: host),
       let container = engine.containers.first(where: { $0.id == id })
     {
-      if container.order.labels["kubestep.build-step"] != nil { return .refuse }
+      if container.createOptions.labels["kubestep.build-step"] != nil { return .refuse }
       if engine.networkOwner(of: container).usesHostNetwork {
         reserved = nil
         ports += container.configuration.exposedPorts.compactMap { UInt16($0.prefix { $0 != "/" }) }

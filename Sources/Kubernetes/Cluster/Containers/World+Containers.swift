@@ -52,7 +52,7 @@ extension World: VolumeEnvironment {
   /// The folder that a container's programs start in.
   package func folder(at place: ProcessContext.Place) -> String {
     if let spec = runtime.standaloneContainer(at: place)?.spec {
-      return FilePath.absolute(spec.folder, in: "/")
+      return FilePath.absolute(spec.workingDirectory, in: "/")
     }
     return container(at: place)?.workingDirectory ?? "/"
   }
@@ -151,7 +151,7 @@ extension World: VolumeEnvironment {
       let others: [RunningServer] = servers(at: .container(node: node, pod: pod, name: peer))
       account.peers += others.flatMap(\.ports).map { (peer, $0) }
     }
-    account.current =
+    account.currentCommand =
       runtime.mainProcesses[place].flatMap { processes[$0].running.last?.words } ?? []
     account.limitations = limitations.affecting(pod.isEmpty ? name : pod)
     account.changedFile = changedFile(at: place)

@@ -28,7 +28,7 @@ extension World {
       let spec = runtime.standaloneContainer(at: place)?.spec
         ?? DockerDaemon.createdContainer(at: place, self)
     {
-      account.surroundings.image = container.order.image
+      account.surroundings.image = container.createOptions.image
       account.surroundings.name = container.name
       account.surroundings.volumes = spec.volumes
       account.surroundings.layers = layers(ofImage: container.imageID)

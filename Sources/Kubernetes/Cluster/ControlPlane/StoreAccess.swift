@@ -74,7 +74,7 @@ struct StoreAccess: Sendable {
     -> (time: Milliseconds, failure: Status)?
   {
     if isServerHung {
-      return request.client.isProgramOfCluster
+      return request.client.isClusterComponent
         ? (.seconds(45), .deadlineExceeded) : (.seconds(10), .handshakeTimeout)
     }
     if canWrite(to: etcd) { return nil }

@@ -18,7 +18,9 @@ extension World {
 
   /// Queues a request while the API server is hung or has no etcd, and sets its timeout. Returns
   /// false if the request can be served now.
-  mutating func holdsBack(_ request: Request, _ ticket: Ticket, _ event: Event<EventPayload>)
+  mutating func queueIfUnavailable(
+    _ request: Request, _ ticket: Ticket, _ event: Event<EventPayload>
+  )
     -> Bool
   {
     let isHung = faults.isHung(.apiServer)
@@ -29,7 +31,7 @@ extension World {
     else { return false }
     schedule(
       .wake(.apiServer, .giveUp(number)), afterMicroseconds: timeout.count * 1000, cause: event.id,
-      background: event.signal.isBackground || request.client.isProgramOfCluster)
+      background: event.signal.isBackground || request.client.isClusterComponent)
     return true
   }
 

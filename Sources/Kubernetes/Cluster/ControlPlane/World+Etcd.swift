@@ -11,7 +11,9 @@ extension World: EtcdEnvironment {
     EtcdServer.reply(to: query, cause: cause, &self)
   }
 
-  mutating func tellStoreWatchers(cause: EventID) { EtcdServer.notifyWatchers(cause: cause, &self) }
+  mutating func notifyStoreWatchers(cause: EventID) {
+    EtcdServer.notifyWatchers(cause: cause, &self)
+  }
 
   mutating func setMember(_ index: Int, up isUp: Bool, cause: EventID?) {
     let node: String? = controlPlane?.part(.etcd(index))?.node
@@ -36,11 +38,11 @@ extension World: EtcdEnvironment {
     for line in lines {
       let member: Component = .etcd(line.member)
       guard let plane = controlPlane else {
-        unitLog.say(line.text, unit: member.name, host: Self.host, at: now)
+        unitLog.appendLine(line.text, unit: member.name, host: Self.host, at: now)
         continue
       }
       guard let part = plane.part(member) else { continue }
-      log([ServerHost.LogPiece(text: line.text + "\n", isError: true)], at: plane.place(of: part))
+      log([ServerHost.LogEntry(text: line.text + "\n", isError: true)], at: plane.place(of: part))
     }
   }
 }

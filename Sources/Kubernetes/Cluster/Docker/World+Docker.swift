@@ -6,7 +6,7 @@ import Simulation
 extension World: DockerEnvironment {
   package var dockers: [DockerEngine] { docker.engines }
 
-  mutating func carryOut(
+  mutating func handleDockerRequest(
     _ request: DockerRequest, on host: String, for pid: Int, cause: EventID
   ) {
     withEngine(at: host, cause: cause) {
@@ -18,11 +18,11 @@ extension World: DockerEnvironment {
     withEngine(at: host, cause: cause) { DockerDaemon.wake(wake, on: $1, cause: cause, &$0) }
   }
 
-  mutating func passOn(_ signal: String, from pid: Int, cause: EventID?) {
+  mutating func forwardSignal(_ signal: String, from pid: Int, cause: EventID?) {
     DockerDaemon.forwardSignal(signal, from: pid, cause: cause, &self)
   }
 
-  mutating func checkedInDocker(_ pid: Int, _ status: Int32, cause: EventID?) -> Bool {
+  mutating func finishDockerHealthCheck(_ pid: Int, _ status: Int32, cause: EventID?) -> Bool {
     DockerDaemon.healthCheckExited(pid, status, cause: cause, &self)
   }
 

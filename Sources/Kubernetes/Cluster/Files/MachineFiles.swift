@@ -15,7 +15,7 @@ protocol MachineFileSource: UnitEnvironment, HardwareSource, ProcFileSource, Pod
   func hostName(of place: ProcessContext.Place) -> String
   func deviceFiles(at place: ProcessContext.Place) -> [(path: String, text: String)]
   func bootTime(of host: String) -> Instant
-  func standingUnits(of host: String) -> [MachineUnit]
+  func installedUnits(of host: String) -> [MachineUnit]
   func certificates(of host: String) -> ClusterCertificates?
   func kubeconfig(at place: ProcessContext.Place) -> Kubeconfig
 }
@@ -40,7 +40,7 @@ enum MachineFiles {
       Self.workstationFiles,
       KubeconfigFile(
         home: ShellSession.home, owner: 1000, shared.wrappedValue.kubeconfig(at: .workstation)),
-      UnitFiles { shared.wrappedValue.standingUnits(of: Place.workstationName) },
+      UnitFiles { shared.wrappedValue.installedUnits(of: Place.workstationName) },
     ]
     root.layers += WorkstationFiles.layers(shared)
     root.layers += namespaceFiles(of: Place.workstationName, shared.wrappedValue)
@@ -86,7 +86,7 @@ enum MachineFiles {
       KubeconfigFile(home: "/root", owner: 0, env.kubeconfig(at: .host(name))),
     ]
     if env.kubelets[name] != nil { layers.append(PackageFiles.layer(env.initialRelease)) }
-    layers.append(UnitFiles { shared.wrappedValue.standingUnits(of: name) })
+    layers.append(UnitFiles { shared.wrappedValue.installedUnits(of: name) })
     if env.controlPlane == nil, env.kubelets[name] != nil {
       layers.append(
         GeneratedFiles([

@@ -3,7 +3,7 @@ import Files
 extension System {
   /// True for a directory, also one that exists only on the real disk. It reads no file.
   package mutating func isFolder(_ path: String) throws(Halt) -> Bool {
-    if let file = known(path) { return file == .folder }
+    if let file = simulatedFile(path) { return file == .folder }
     let disk: DiskSurvey = try survey([path])
     return (try? node(at: path, or: disk).get())?.isFolder == true
   }
@@ -13,7 +13,7 @@ extension System {
     _ entries: [TarArchive.Entry], into path: String, keepsModes: Bool = false
   ) -> (path: String, problem: FileProblem)? {
     let new: [TarArchive.Entry] = entries.filter {
-      !$0.node.isFolder || known(path + "/" + $0.path) != .folder
+      !$0.node.isFolder || simulatedFile(path + "/" + $0.path) != .folder
     }
     return write(new, below: path, keepsOwners: false, keepsModes: keepsModes)
   }

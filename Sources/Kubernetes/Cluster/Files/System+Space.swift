@@ -37,7 +37,7 @@ extension System {
   package mutating func may(
     _ access: FileUser.Access, _ node: FileNode, at path: String
   ) -> Bool {
-    let seen = SeenFiles(world, context)
+    let seen = FileViewCache(world, context)
     let isReadOnly: Bool =
       access == .write && seen.view.mount(of: absolute(path))?.isReadOnly == true
     let may: Bool = !isReadOnly && seen.user.may(access, node)

@@ -62,7 +62,7 @@ extension System {
   ) {
     guard context.place == .workstation, context.account == nil, WorkstationFiles.isProtected(path)
     else { return }
-    let answer: FileAnswer = ask { view, disks, user throws(FileProblem) in
+    let answer: FileAnswer = queryFiles { view, disks, user throws(FileProblem) in
       .change(try work(view, disks, FileUser(user: user.user, group: user.group)))
     }
     guard case .problem(let problem) = answer, [.denied, .notAllowed].contains(problem) else {
@@ -74,10 +74,10 @@ extension System {
 
 extension World {
   /// The typed commands that are still running.
-  package var runningCommands: [Int] { guests.filter { processes[$0].isRunning } }
+  package var runningCommands: [Int] { activeProcessIDs.filter { processes[$0].isRunning } }
 
   /// The typed commands that wait for a file from the real disk.
   package func commands(waitingFor path: String) -> [Int] {
-    guests.filter { processes[$0].wantedFile == path }
+    activeProcessIDs.filter { processes[$0].awaitedFile == path }
   }
 }

@@ -88,7 +88,7 @@ extension World: MachineFileSource {
   }
 
   /// Resumes the processes that watch the changed file or a directory above it.
-  mutating func tellWatchers(of change: FileChange, cause: EventID) {
+  mutating func notifyFileWatchers(of change: FileChange, cause: EventID) {
     let changed =
       switch change {
       case .set(let location, _), .append(let location, _, _): location

@@ -5,7 +5,7 @@ import Tree
 package enum APIDocument {
   /// JSON on one line with a trailing newline, or on several lines without one, as for browsers and curl.
   package static func text(
-    _ response: Response, _ types: [any KindType], release: Release = .usual,
+    _ response: Response, _ types: [any KindType], release: Release = .defaultRelease,
     isPretty: Bool = false
   ) -> String {
     // Plain text and documents without a kind (`/`, `/version`) look the same for every client.
@@ -18,7 +18,7 @@ package enum APIDocument {
 
   /// JSON without a trailing newline, on several lines if `indent` is not zero.
   package static func text(
-    _ response: Response, _ types: [any KindType], release: Release = .usual, indent: Int
+    _ response: Response, _ types: [any KindType], release: Release = .defaultRelease, indent: Int
   ) -> String {
     switch response.body {
     case .record(let record):

@@ -8,13 +8,13 @@ import Tree
 /// An HTTP request to the API server, and the program that handles it. The program runs as a
 /// process and prints the response, which `World.flushExchange` sends to the client.
 package struct APIExchange: Hashable, Sendable {
-  let question: ServiceRequest
+  let incoming: ServiceRequest
   /// The bytes of the request, without encryption.
   let content: [UInt8]
   /// The TLS session, if the connection is encrypted.
   var session: SecureSession?
   /// The handshake bytes to send before the response.
-  var before: [UInt8]
+  var handshakeBytes: [UInt8]
   let listener: APIListener
   /// The number of pieces of output that have been sent.
   var sent: Int = 0
@@ -84,7 +84,7 @@ package struct APIExchange: Hashable, Sendable {
     if path[option: "fieldManager"] == nil {
       apiRequest.manager = String((request.headers["User-Agent"] ?? "unknown").prefix { $0 != "/" })
     }
-    apiRequest.credentials = listener.isOwn ? credentials(of: request) : listener.credentials
+    apiRequest.credentials = listener.isServerPort ? credentials(of: request) : listener.credentials
     let response = try system.request(apiRequest)
     if var stream = WatchStream(response, to: apiRequest, at: path, &system) {
       try show(&stream, &system)
@@ -125,7 +125,7 @@ package struct APIExchange: Hashable, Sendable {
   /// Builds the HTTP response. curl, wget and browsers get indented JSON.
   private func document(
     _ response: Response, _ request: HTTPRequest, _ types: [any KindType],
-    release: Release = .usual, answering apiRequest: Request? = nil
+    release: Release = .defaultRelease, answering apiRequest: Request? = nil
   ) -> HTTPResponse {
     let agent = request.headers["User-Agent"] ?? ""
     let isPretty = ["curl", "Wget", "Mozilla/5.0"].contains { agent.hasPrefix($0) }

@@ -13,7 +13,7 @@ package struct APIListener: Hashable, Sendable {
   /// Blocks requests that a third party may have triggered in a browser; nil when all are allowed.
   package var filter: ProxyFilter?
   /// True for the API server's own port, which uses TLS and authenticates each client.
-  package var isOwn = false
+  package var isServerPort = false
   /// The user and credentials with which a proxy forwards requests.
   package let user: User
   package let credentials: Credentials?
@@ -51,7 +51,7 @@ extension System {
 extension World {
   mutating func open(_ listener: APIListener, for pid: Int, cause: EventID) {
     let place = processes[pid].context.place
-    materialiseNetwork()
+    materializeNetwork()
     if place == .workstation { joinLAN(Place.workstationName, cause: cause) }
     guard let namespace = networkNamespace(at: place) else {
       return resolve(pid, .text("bind: network is unreachable"), cause: cause)
@@ -114,7 +114,7 @@ extension World {
   private static var ownListener: APIListener {
     var listener = APIListener(as: .admin, with: Credentials.none)
     listener.port = serverPort
-    listener.isOwn = true
+    listener.isServerPort = true
     return listener
   }
 
@@ -168,8 +168,8 @@ extension World {
         fabric.within(now, &out) { $0.reply((bytes, closes), to: incoming, session: session) }
       }
     }
-    if bound.listener.isOwn, faults.isDown(.apiServer) { return reply([], closes: true) }
-    let isOwn = bound.listener.isOwn
+    if bound.listener.isServerPort, faults.isDown(.apiServer) { return reply([], closes: true) }
+    let isOwn = bound.listener.isServerPort
     let opened = self.open(incoming) { world, _ -> TLSHandshakeReply in
       guard isOwn, let identity = world.serverIdentity else { return .open }
       return .identity(identity)
@@ -178,11 +178,11 @@ extension World {
     case .incomplete: return
     case .reply(let bytes, let session, let closes): reply(bytes, closes: closes, session)
     case .request(let bytes, let session, let handshakeBytes):
-      if bound.listener.isOwn, session == nil {
+      if bound.listener.isServerPort, session == nil {
         return reply(HTTPResponse.goPlainToSecure, closes: true)
       }
       let exchange = APIExchange(
-        question: incoming, content: bytes, session: session, before: handshakeBytes,
+        incoming: incoming, content: bytes, session: session, handshakeBytes: handshakeBytes,
         listener: bound.listener)
       guard exchange.isWhole else { return }
       noteAPIRequest(exchange)
@@ -199,13 +199,13 @@ extension World {
     guard case .exchange(var exchange) = processes[pid].role else { return true }
     let pieces = processes[pid].output.dropFirst(exchange.sent).filter { $0.stream == .output }
     var bytes = Exchange.bytes(pieces.map(\.text).joined())
-    if let sealed = exchange.session?.seal(bytes) { bytes = exchange.before + sealed }
+    if let sealed = exchange.session?.seal(bytes) { bytes = exchange.handshakeBytes + sealed }
     exchange.sent = processes[pid].output.count
-    exchange.before = []
+    exchange.handshakeBytes = []
     processes[pid].role = .exchange(exchange)
     return change(cause: cause) { [bytes, exchange] fabric, now, out in
       fabric.within(now, &out) {
-        $0.reply((bytes, false), to: exchange.question, session: exchange.session)
+        $0.reply((bytes, false), to: exchange.incoming, session: exchange.session)
       }
     } ?? false
   }

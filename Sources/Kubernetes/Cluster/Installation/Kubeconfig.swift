@@ -35,7 +35,7 @@ package struct Kubeconfig: Hashable, Sendable {
   private static func certificate(signature: String) -> Certificate? {
     guard let key else { return nil }
     return CertificateAuthority.cluster?.sign(
-      DistinguishedName([("O", "system:masters"), ("CN", User.admin.name)]), key.open,
+      DistinguishedName([("O", "system:masters"), ("CN", User.admin.name)]), key.publicKey,
       purpose: "clientAuth", from: Instant.epochUnixSeconds - 86_400, seconds: 3650 * 86_400,
       serial: [0x4D], known: signature)
   }

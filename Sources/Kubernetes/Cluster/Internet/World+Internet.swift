@@ -45,7 +45,7 @@ extension World {
         }
       }
       bytes = session?.seal(bytes) ?? bytes
-      bytes += session?.farewell() ?? []
+      bytes += session?.closeNotify() ?? []
       reply(handshakeBytes + bytes, to: incoming, closes: true, session: session, cause: cause)
     }
     return true

@@ -21,7 +21,7 @@ package enum APILimitations {
     let annotated = record.metadata.annotations.compactMap { key, value -> Limitation? in
       // GKE's Ingress always sends requests straight to pods here, which is what `{"ingress": true}` asks for.
       let isNEG = key == "cloud.google.com/neg" && !value.contains("exposed_ports")
-      if isNEG || BalancerController.typeAnnotations.contains(key) { return nil }
+      if isNEG || LoadBalancerController.typeAnnotations.contains(key) { return nil }
       if key == Cloud.Settings.sourceRangesAnnotation { return nil }
       return annotations[key] ?? annotations[key.prefix { $0 != "/" } + "/*", shownAs: key]
     }

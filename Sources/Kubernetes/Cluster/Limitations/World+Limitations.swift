@@ -11,7 +11,7 @@ extension World {
     _ limitation: Limitation, at place: ProcessContext.Place, process: Int?
   ) {
     guard case .container(_, let pod, let name) = place,
-      process.map({ processes[$0].isOfSpec }) ?? true
+      process.map({ processes[$0].isFromPodSpec }) ?? true
     else {
       limitations.report(limitation)
       return
@@ -67,7 +67,7 @@ extension World {
   /// Reports a stored value that breaks the `ValueRules`. Only the sandbox refuses such values.
   private mutating func reportInvalidValue(in change: Change) {
     guard !switches.refusesInvalidValues, let record = change.new,
-      let first = api.invalidValues(in: record, api.types[change.kind]).complaints.first,
+      let first = api.invalidValues(in: record, api.types[change.kind]).entries.first,
       let note = APILimitations.invalidValues["some invalid values", shownAs: first.field]
     else { return }
     limitations.report(note.asAdvice)

@@ -120,7 +120,7 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
   private func status(_ entry: ProcessEntry) -> String {
     let user = env.fileUser(at: place)
     let group = entry.user == 0 ? 0 : user.group
-    let bounds = env.fileUser(at: entry.isolation.container ?? place).bounds.rawValue
+    let bounds = env.fileUser(at: entry.isolation.container ?? place).boundingSet.rawValue
     let effective = entry.user == 0 ? bounds : 0
     func hex(_ mask: UInt64) -> String {
       let digits = String(mask, radix: 16)

@@ -33,7 +33,7 @@ extension ProcessTable {
     }
     let dockerd = entries.first { $0.name == "dockerd" }?.number ?? 1
     let workers = env.kubelets[name]?.workers.values.sorted { $0.uid.precedes($1.uid) } ?? []
-    for worker in workers where worker.hasSandbox && !worker.isQuiet {
+    for worker in workers where worker.hasSandbox && !worker.hasNoLiveContainers {
       entries += podTable(worker, on: name, &numbers, env)
     }
     for container in env.docker.engine(on: name)?.containers ?? [] where container.isRunning {

@@ -130,7 +130,7 @@ enum ProcessTable {
       }
       // An image's entrypoint script has used some IDs before its server forks.
       let workers = master + (server.starter == nil ? 28 : 1) + server.server.workerGeneration
-      let titles: [String] = server.server.titles(server.arguments)
+      let titles: [String] = server.server.processTitles(server.arguments)
       for (order, title) in titles.enumerated() {
         entries.append(
           ProcessEntry(

@@ -23,10 +23,10 @@ enum CoreDNSHandler {
       let process = env.coreDNS(at: place)
     else { return true }
     var answer = question.failure(.refused)
-    var delay = env.wait(for: place)
+    var delay = env.responseDelay(for: place)
     var lines: [String] = []
     if let server = process.corefile.server(for: question.name, on: port) {
-      let subject = "\(question.name). \(DNS.word(question.type))"
+      let subject = "\(question.name). \(DNS.mnemonic(question.type))"
       if let cached = cachedResponse(to: question, process, now: env.now) {
         answer = cached
       } else {
@@ -42,7 +42,7 @@ enum CoreDNSHandler {
       if server.logsQueries { lines.insert(Self.logLine(datagram, question, answer), at: 0) }
     }
     ContainerLogging.appendLog(
-      lines.map { ServerHost.LogPiece(text: $0 + "\n", isError: false) }, at: place, &env)
+      lines.map { ServerHost.LogEntry(text: $0 + "\n", isError: false) }, at: place, &env)
     env.reply(answer.bytes, to: datagram, closes: false, afterMicroseconds: delay, cause: cause)
     return true
   }
@@ -99,6 +99,6 @@ enum CoreDNSHandler {
       "qr" + (answer.isAuthoritative ? ",aa" : "") + ",rd"
       + (answer.isRecursionAvailable ? ",ra" : "")
     return
-      "[INFO] \(request.peer):\(request.peerPort) - \(question.identifier) \"\(DNS.word(question.type)) IN \(question.name). udp \(request.bytes.count) false \(question.extensionSize ?? 512)\" \(answer.code.word) \(flags) \(answer.bytes.count) 0.00008s"
+      "[INFO] \(request.peer):\(request.peerPort) - \(question.identifier) \"\(DNS.mnemonic(question.type)) IN \(question.name). udp \(request.bytes.count) false \(question.extensionSize ?? 512)\" \(answer.code.mnemonic) \(flags) \(answer.bytes.count) 0.00008s"
   }
 }

@@ -45,7 +45,7 @@ struct CoreDNSQuery<Source: EndpointSource> {
   private func template(_ question: DNS.Message) -> DNS.Message? {
     for template in server.templates
     where isWithin(template.zones, question)
-      && ["ANY", DNS.word(question.type)].contains(template.type)
+      && ["ANY", DNS.mnemonic(question.type)].contains(template.type)
     {
       let name = question.name + "."
       guard
@@ -60,7 +60,7 @@ struct CoreDNSQuery<Source: EndpointSource> {
           DNS.Record(question.name, .address($0), timeToLive: seconds)
         }
       }
-      let code = (0...5).compactMap(DNS.Code.init).first { $0.word == template.code }
+      let code = (0...5).compactMap(DNS.Code.init).first { $0.mnemonic == template.code }
       return question.answer(records: records, code: code ?? .noError)
     }
     return nil

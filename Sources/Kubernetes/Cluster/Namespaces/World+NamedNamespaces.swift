@@ -23,7 +23,7 @@ extension World {
   /// The files in `/etc` that `ip netns exec` replaces with those in `/etc/netns/NAME`.
   private func replacedFiles(in place: Place, _ view: FileView) -> [(path: String, source: String)]
   {
-    guard let name = networkNamespace(at: place).flatMap({ network?.fabric.space($0).ownName })
+    guard let name = networkNamespace(at: place).flatMap({ network?.fabric.space($0).netnsName })
     else {
       return []
     }

@@ -104,6 +104,6 @@ extension World {
   /// Adds lines to a container's log.
   private mutating func log(_ lines: [String], at place: ProcessContext.Place) {
     ContainerLogging.appendLog(
-      lines.map { ServerHost.LogPiece(text: $0 + "\n", isError: true) }, at: place, &self)
+      lines.map { ServerHost.LogEntry(text: $0 + "\n", isError: true) }, at: place, &self)
   }
 }

@@ -22,7 +22,7 @@ extension System {
     if world.process(pid)?.role == .typed {
       return write(notice[context.language], to: .screen(.error))
     }
-    guard conversations > 0 else { return }
+    guard interactiveShellDepth > 0 else { return }
     // An attached shell uses its client's language. The text is recorded because the client may change.
     let client: Int? = world.attachments.last { $0.other == pid }?.pid
     let text: String? = client.flatMap { world.process($0) }.map { notice[$0.context.language] }
@@ -41,7 +41,7 @@ extension World {
   /// The ID of the container shell whose next prompt an attached client waits for.
   package func attachedShell(of pid: Int) -> Int? {
     guard case .attach(let other, _, true)? = processes[pid].tape.pending,
-      processes[other].isConversing
+      processes[other].isInteractiveShell
     else { return nil }
     return other
   }
@@ -50,12 +50,12 @@ extension World {
   package func hasAttachedToShell(_ pid: Int) -> Bool {
     guard processes[pid].tape.pending == nil else { return attachedShell(of: pid) != nil }
     return processes[pid].hasReadInput
-      && attachments.contains { $0.pid == pid && processes[$0.other].isConversing }
+      && attachments.contains { $0.pid == pid && processes[$0.other].isInteractiveShell }
   }
 
   /// True when a process runs an interactive shell in a container.
   package func isContainerShell(_ pid: Int) -> Bool {
-    if case .container = processes[pid].place { processes[pid].isConversing } else { false }
+    if case .container = processes[pid].place { processes[pid].isInteractiveShell } else { false }
   }
 
   /// True for `docker compose watch` and `up --watch`, which act on files that later commands change.
@@ -74,6 +74,6 @@ extension World {
   package mutating func stopWatch(_ pid: Int) {
     guard canStopWatch(pid) else { return }
     closeWatches(of: pid)
-    breakOff(pid, with: .stopped(130), cause: processes[pid].startedBy ?? EventID(0))
+    interruptCommand(pid, with: .stopped(130), cause: processes[pid].startedBy ?? EventID(0))
   }
 }

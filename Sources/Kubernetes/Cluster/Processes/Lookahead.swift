@@ -67,7 +67,7 @@ extension System {
     guard canLookAhead(past: call), previewPipes(during: call), var state = lookahead.take()
     else { throw .suspended }
     defer { lookahead = state }
-    state.isTransparent = state.isInContainer || conversations > 0
+    state.isTransparent = state.isInContainer || interactiveShellDepth > 0
     seenFiles = nil
     while true {
       var result = RunResult(draining: &self)
@@ -95,7 +95,7 @@ extension System {
     else { return false }
     // All results of a forecast are charged in the same way.
     if !lookahead.forecast.isEmpty, !lookahead.isInContainer,
-      lookahead.isTransparent != (conversations > 0)
+      lookahead.isTransparent != (interactiveShellDepth > 0)
     {
       return false
     }

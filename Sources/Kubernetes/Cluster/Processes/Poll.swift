@@ -50,7 +50,7 @@ extension World {
   /// The process that polls on behalf of a command: the command itself, its job, or the container
   /// that it waits for.
   package func poller(for pid: Int) -> Int? {
-    let worker: Int = worker(of: pid)
+    let worker: Int = awaitedProcess(of: pid)
     guard processes[worker].context.switches.limitsPolling else { return nil }
     if processes[worker].poll != nil { return worker }
     let other: Int? =
@@ -85,7 +85,7 @@ extension World {
   /// False if a process's loop has no exit, and there is no job or pod that could kill it.
   package func canLeaveLoop(_ pid: Int) -> Bool {
     processes[pid].poll?.wrappedValue.loop.hasExit != false
-      || guests.contains { $0 != pid && processes[$0].role == .job }
+      || activeProcessIDs.contains { $0 != pid && processes[$0].role == .job }
       || api.store.tables[Catalog.cronJobs].count > 0
       || api.store.tables[Catalog.pods].records.contains {
         ($0 as? Object<Pod>)?.spec.rest["hostPID"] == true
@@ -112,6 +112,6 @@ extension World {
     // Only a pending call can receive the cancellation.
     for _ in 0..<8 where processes[pid].tape.pending == nil { run(pid, cause: cause) }
     guard processes[pid].isRunning, processes[pid].inputPrompt == nil else { return }
-    breakOff(pid, with: .cancelled, cause: cause)
+    interruptCommand(pid, with: .cancelled, cause: cause)
   }
 }

@@ -60,7 +60,7 @@ package struct Process: Sendable {
   /// True when the process handles SIGTERM itself.
   package internal(set) var isTrapping = false
   /// True when the process is, or contains, an interactive shell: Ctrl-C ends the command that runs in that shell.
-  package internal(set) var isConversing = false
+  package internal(set) var isInteractiveShell = false
   /// Where its current command runs. During `kubectl exec`, this differs from `context.place`.
   var place: ProcessContext.Place
   /// The chain of commands that it was running at the end of its last run, outermost first.
@@ -94,10 +94,10 @@ package struct Process: Sendable {
   /// The time limit of the whole process, and the error message for exceeding it.
   var timeout: (time: Milliseconds, message: String)?
   /// True if a resume arrived while it was frozen.
-  var isHeld = false
+  var hasDeferredResume = false
   var hasReadInput: Bool = false
   /// True if it has already waited out the rate limit for the tool that it is about to start.
-  var hadItsTurn = false
+  var hasWaitedForStartLimit = false
   /// The bytes of memory that it uses beyond the baseline of every process.
   package internal(set) var memory: Int64 = 0
   /// Its CPU usage, in millicores.
@@ -135,14 +135,14 @@ package struct Process: Sendable {
   package var isRunning: Bool { exitStatus == nil }
   package var hasCheckpoint: Bool { checkpoint != nil }
   /// True when the command line comes from a pod's spec, so that the kubelet expands variables in it.
-  var isOfSpec: Bool {
+  var isFromPodSpec: Bool {
     switch role {
     case .container, .probe: true
     default: false
     }
   }
   /// The number of results on its tape, all of which a resume must replay.
-  package var answersKept: Int { tape.answers.count }
+  package var tapeLength: Int { tape.answers.count }
   /// True if the process waits for a network tool.
   package var isUsingTool: Bool { if case .toolOutput? = tape.pending { true } else { false } }
   /// True when the process only waits for time to pass.
@@ -156,7 +156,7 @@ package struct Process: Sendable {
     place == other || running.contains { $0.place == other }
   }
   /// The path on the real disk that it waits for. Only the driver can supply the file.
-  package var wantedFile: String? {
+  package var awaitedFile: String? {
     switch tape.pending {
     case .diskFile(let path)?: path
     case .diskFiles(let paths, _)?: paths[receivedFiles.count]
@@ -172,7 +172,7 @@ package struct Process: Sendable {
   }
 
   /// The text that it waits for the learner to edit. Only the driver can supply the result.
-  package var wantedEdit: Edit? {
+  package var awaitedEdit: Edit? {
     if case .edit(let edit)? = tape.pending { edit } else { nil }
   }
 
@@ -229,6 +229,6 @@ extension Process {
   func mayRunScript(_ registry: ImageRegistry) -> Bool {
     guard role == .container else { return false }
     let firstWord = line.utf8.prefix { $0 != UInt8(ascii: " ") }
-    return registry.hasBuilds || firstWord.contains(UInt8(ascii: "/"))
+    return registry.hasCustomImages || firstWord.contains(UInt8(ascii: "/"))
   }
 }

@@ -25,7 +25,7 @@ enum ProcessAttachments {
     switch env.processes[pid].tape.pending {
     case .nextEvent?, .fileChange?: true
     case .store(let query)?: query.isWatch
-    case .attach(let other, _, _)?: !env.processes[other].isConversing
+    case .attach(let other, _, _)?: !env.processes[other].isInteractiveShell
     // A container's server runs until it is stopped.
     case .docker(.wait(let id), let host)?:
       !env.servers(at: .container(node: host, pod: "", name: id)).isEmpty
@@ -34,7 +34,7 @@ enum ProcessAttachments {
   }
 
   /// The update that an attached process waits for; nil if there is none yet.
-  static func attachedNews(of pid: Int, _ env: some ProcessLifecycleEnvironment) -> AttachedNews? {
+  static func attachUpdate(of pid: Int, _ env: some ProcessLifecycleEnvironment) -> AttachUpdate? {
     guard case .attach(let other, let seen, let forInput)? = env.processes[pid].tape.pending else {
       return nil
     }
@@ -45,7 +45,7 @@ enum ProcessAttachments {
     let pieces = isCurrent ? Array((log?.current ?? PagedArray()).dropFirst(seen)) : []
     let prompt = process.isRunning ? process.inputPrompt : nil
     guard !pieces.isEmpty || !process.isRunning || forInput && prompt != nil else { return nil }
-    return AttachedNews(pieces: pieces, prompt: prompt, isOver: !process.isRunning)
+    return AttachUpdate(pieces: pieces, prompt: prompt, isOver: !process.isRunning)
   }
 
   /// Sends the new output or the exit of `other` to the processes that are attached to it. If it
@@ -55,7 +55,7 @@ enum ProcessAttachments {
   ) {
     env.attachments = env.attachments.filter { env.processes[$0.pid].isRunning }
     for pid in env.attachments.lazy.filter({ $0.other == other }).map(\.pid) {
-      if let update = attachedNews(of: pid, env) {
+      if let update = attachUpdate(of: pid, env) {
         env.processes[pid].tape.resolve(.attached(update))
         env.scheduleResume(of: pid, cause: cause)
       } else if !env.processes[other].isRunning {

@@ -14,7 +14,7 @@ enum ProcessLifecycle {
     _ = env.flushExchange(pid, cause: cause)
     env.processes[pid].exitStatus = status
     env.processes[pid].parsedInputs = nil
-    env.guests.removeSorted(pid)
+    env.activeProcessIDs.removeSorted(pid)
     env.abandonTool(of: pid)
     env.closeWatches(of: pid)
     if !env.attachments.isEmpty { ProcessAttachments.notify(attachedTo: pid, cause: cause, &env) }
@@ -43,7 +43,7 @@ enum ProcessLifecycle {
         afterMicroseconds: 0, cause: cause, background: false)
     }
     if case .probe(let kind) = env.processes[pid].role {
-      if env.checkedInDocker(pid, status, cause: cause) { return }
+      if env.finishDockerHealthCheck(pid, status, cause: cause) { return }
       let text = (env.processes[pid].text(.output) + env.processes[pid].text(.error))
       env.schedule(
         .wake(
@@ -78,7 +78,7 @@ enum ProcessLifecycle {
   private static func endJobs(
     at place: ProcessContext.Place, _ env: inout some ProcessLifecycleEnvironment
   ) {
-    for pid in env.guests where env.processes[pid].context.place == place {
+    for pid in env.activeProcessIDs where env.processes[pid].context.place == place {
       kill(pid, cause: nil, &env)
     }
     hangUp(at: place, &env)
@@ -89,8 +89,8 @@ enum ProcessLifecycle {
   private static func hangUp(
     at place: ProcessContext.Place, _ env: inout some ProcessLifecycleEnvironment
   ) {
-    env.visitors = env.visitors.filter { env.processes[$0].isRunning }
-    for pid in env.guests + env.visitors
+    env.visitingProcessIDs = env.visitingProcessIDs.filter { env.processes[$0].isRunning }
+    for pid in env.activeProcessIDs + env.visitingProcessIDs
     where env.processes[pid].isInside(place) && env.processes[pid].context.place != place {
       env.processes[pid].lostPlace = place
       freeze(pid, false, cause: nil, &env)
@@ -106,7 +106,7 @@ enum ProcessLifecycle {
     _ pid: Int, _ name: String, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment
   ) -> Bool {
     guard let process = env.process(pid), process.isRunning else { return false }
-    env.passOn(name, from: pid, cause: cause)
+    env.forwardSignal(name, from: pid, cause: cause)
     if name == "STOP" || name == "CONT" {
       freeze(pid, name == "STOP", cause: cause, &env)
       return true
@@ -155,8 +155,8 @@ enum ProcessLifecycle {
     _ pid: Int, _ isFrozen: Bool, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment
   ) {
     env.processes[pid].isFrozen = isFrozen
-    guard !isFrozen, env.processes[pid].isHeld else { return }
-    env.processes[pid].isHeld = false
+    guard !isFrozen, env.processes[pid].hasDeferredResume else { return }
+    env.processes[pid].hasDeferredResume = false
     env.scheduleResume(of: pid, cause: cause)
   }
 
@@ -173,12 +173,12 @@ enum ProcessLifecycle {
   /// Ends a program from outside, as Ctrl-C does.
   static func kill(_ pid: Int, cause: EventID?, _ env: inout some ProcessLifecycleEnvironment) {
     guard env.processes[pid].isRunning else { return }
-    env.passOn("INT", from: pid, cause: cause)
+    env.forwardSignal("INT", from: pid, cause: cause)
     env.endServer(of: pid)
     env.closeListeners(of: pid)
     env.processes[pid].exitStatus = 130
     env.processes[pid].parsedInputs = nil
-    env.guests.removeSorted(pid)
+    env.activeProcessIDs.removeSorted(pid)
     env.abandonTool(of: pid)
     env.cancelTimers(of: pid)
     env.closeWatches(of: pid)

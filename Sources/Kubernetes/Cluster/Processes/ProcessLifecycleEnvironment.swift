@@ -6,8 +6,8 @@ protocol ProcessLifecycleEnvironment {
   var now: Instant { get }
   var processes: PagedArray<Process> { get set }
   /// The running processes other than containers' main processes, in ascending order.
-  var guests: [Int] { get set }
-  var visitors: [Int] { get set }
+  var activeProcessIDs: [Int] { get set }
+  var visitingProcessIDs: [Int] { get set }
   var attachments: [(pid: Int, other: Int)] { get set }
   var runtime: ContainerRuntime { get set }
 
@@ -34,8 +34,8 @@ protocol ProcessLifecycleEnvironment {
 
   mutating func send(
     _ signal: String, toServer index: Int, at place: ProcessContext.Place, cause: EventID?)
-  mutating func passOn(_ signal: String, from pid: Int, cause: EventID?)
-  mutating func checkedInDocker(_ pid: Int, _ status: Int32, cause: EventID?) -> Bool
+  mutating func forwardSignal(_ signal: String, from pid: Int, cause: EventID?)
+  mutating func finishDockerHealthCheck(_ pid: Int, _ status: Int32, cause: EventID?) -> Bool
   mutating func notifyOwner(
     of place: ProcessContext.Place, ended status: Int32, isOutOfMemory: Bool,
     afterMicroseconds delay: Int64, cause: EventID?)

@@ -17,7 +17,7 @@ struct RunResult: Sendable {
   let hasShortTape: Bool
   let parsedInputs: ParsedInputs?
   let isTrapping: Bool
-  let isConversing: Bool
+  let isInteractiveShell: Bool
   let place: ProcessContext.Place
   let hasBegunCommand: Bool
   let running: [RunningProgram]
@@ -58,7 +58,7 @@ struct RunResult: Sendable {
     checkpoint = system.hasCheckpointed ? system.checkpoint : nil
     hasShortTape = system.hasShortTape
     parsedInputs = system.parsedInputs
-    isConversing = system.conversations > 0
+    isInteractiveShell = system.interactiveShellDepth > 0
     place = system.place
     hasBegunCommand = system.hasBegunCommand
     system.hasBegunCommand = false

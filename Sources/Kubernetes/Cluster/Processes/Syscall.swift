@@ -104,7 +104,7 @@ package enum SyscallResult: Sendable {
   case edited(String?, problem: String)
   /// A line without its newline; nil at the end of input.
   case input(String?)
-  case attached(AttachedNews)
+  case attached(AttachUpdate)
   /// Values that were read from the world at the time of the call.
   case instant(Instant)
   case text(String?)
@@ -142,7 +142,7 @@ package enum SyscallResult: Sendable {
 }
 
 /// An update for a process that is attached to a container's main process.
-package struct AttachedNews: Sendable {
+package struct AttachUpdate: Sendable {
   package let pieces: [Process.Piece]
   /// The prompt of the container's program; nil when it is not waiting for a line.
   package let prompt: String?

@@ -14,7 +14,7 @@ extension System {
         passwd: "root:x:0:0::/root:\nlearner:x:1000:1000::\(ShellSession.home):",
         group: "root:x:0:\nlearner:x:1000:")
     }
-    let answer = ask { view, disks, _ throws(FileProblem) in
+    let answer = queryFiles { view, disks, _ throws(FileProblem) in
       .names(["/etc/passwd", "/etc/group"].map { (try? view.find($0, disks))?.node.text ?? "" })
     }
     guard case .names(let texts) = answer else { preconditionFailure("no account files") }

@@ -15,7 +15,7 @@ extension World {
   func capabilities(of account: FileUser?, at place: ProcessContext.Place) -> Capabilities {
     let defaultUser: FileUser = fileUser(at: place)
     let user: FileUser = account ?? defaultUser
-    if user.user == 0 { return user.bounds.intersection(defaultUser.bounds) }
+    if user.user == 0 { return user.boundingSet.intersection(defaultUser.boundingSet) }
     return user.has(.kill) ? .kill : []
   }
 }

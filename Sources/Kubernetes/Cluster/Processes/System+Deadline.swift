@@ -47,7 +47,7 @@ extension World {
     guard processes[pid].isRunning, processes[pid].tape.pending != nil,
       let deadline = processes[pid].deadline, deadline <= now
     else { return }
-    breakOff(pid, cause: cause)
+    interruptCommand(pid, cause: cause)
   }
 
   /// Kills the commands that a process runs in a container that has ended, and releases what they held.
@@ -62,12 +62,14 @@ extension World {
     closeWatches(of: pid)
     processes[pid].memory = 0
     processes[pid].cpu = 0
-    breakOff(pid, with: .lost(place), cause: cause)
+    interruptCommand(pid, with: .lost(place), cause: cause)
   }
 
   /// Ends a process's current command by completing its pending call with `result`. The process's
   /// shell continues.
-  mutating func breakOff(_ pid: Int, with result: SyscallResult = .interrupted, cause: EventID) {
+  mutating func interruptCommand(
+    _ pid: Int, with result: SyscallResult = .interrupted, cause: EventID
+  ) {
     // The next command must not receive the response to this one's request.
     queue.cancel { payload in
       switch payload.body {

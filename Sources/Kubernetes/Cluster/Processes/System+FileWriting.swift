@@ -27,7 +27,7 @@ extension System {
     var folder = ""
     for part in absolute(path).split(separator: "/") {
       folder += "/" + part
-      if known(folder) != .folder, let problem = makeFolder(folder) { return problem }
+      if simulatedFile(folder) != .folder, let problem = makeFolder(folder) { return problem }
     }
     return nil
   }
@@ -84,28 +84,28 @@ extension System {
     if let problem = writeFile(path, existing) { return .failure(problem) }
     let absolutePath = absolute(path)
     let usesRealDisk = context.place == .workstation
-    let answer = ask { view, disks, user throws(FileProblem) in
+    let answer = queryFiles { view, disks, user throws(FileProblem) in
       do throws(FileProblem) {
-        return .spot(try view.place(for: absolutePath, disks, as: user).spot)
+        return .location(try view.writeTarget(for: absolutePath, disks, as: user).spot)
       } catch {
         guard usesRealDisk else { throw error }
-        return .spot(FileLocation(disk: DiskName.workstation, path: absolutePath))
+        return .location(FileLocation(disk: DiskName.workstation, path: absolutePath))
       }
     }
     switch answer {
-    case .spot(let location): return .success(location)
+    case .location(let location): return .success(location)
     case .problem(let problem): return .failure(problem)
     default: return .failure(.missing)
     }
   }
 
   /// The disk and path at which a file is or would be stored; nil if its directory does not exist.
-  mutating func spot(of path: String) -> FileLocation? {
+  mutating func fileLocation(of path: String) -> FileLocation? {
     let absolutePath = absolute(path)
-    let answer = ask { view, disks, _ throws(FileProblem) in
+    let answer = queryFiles { view, disks, _ throws(FileProblem) in
       let (folder, name) = FilePath.split(absolutePath)
       do throws(FileProblem) {
-        return .spot(try view.place(for: absolutePath, disks).spot)
+        return .location(try view.writeTarget(for: absolutePath, disks).spot)
       } catch {
         guard error == .readOnly else { throw error }
       }
@@ -113,9 +113,9 @@ extension System {
       let parent = try view.find(folder.isEmpty ? "/" : folder, disks).path
       let real = (try? view.find(absolutePath, disks))?.path ?? FilePath.absolute(name, in: parent)
       guard let mount = view.mount(of: real), let disk = mount.disk else { throw .readOnly }
-      return .spot(FileLocation(disk: disk, path: mount.inside(real)))
+      return .location(FileLocation(disk: disk, path: mount.inside(real)))
     }
-    if case .spot(let location) = answer { return location }
+    if case .location(let location) = answer { return location }
     return nil
   }
 
@@ -144,7 +144,7 @@ extension System {
     reportRootRights(at: path, work)
     let usesRealDisk = context.place == .workstation
     let time = world.now.unixSeconds
-    let answer = ask { view, disks, user throws(FileProblem) in
+    let answer = queryFiles { view, disks, user throws(FileProblem) in
       do throws(FileProblem) {
         return .change(try work(view, disks, user))
       } catch {

@@ -34,14 +34,14 @@ package enum FileAnswer: Sendable {
   case names([String])
   case mounts([Mount])
   case change(FileChange)
-  case spot(FileLocation)
+  case location(FileLocation)
   case problem(FileProblem)
   /// Only the real disk can tell.
   case unknown
 }
 
 /// The file system and user that a program has in a context, cached for the current run.
-struct SeenFiles: Sendable {
+struct FileViewCache: Sendable {
   private let place: ProcessContext.Place
   private let account: FileUser?
   private let network: ProcessContext.Place?
@@ -63,7 +63,7 @@ struct SeenFiles: Sendable {
     view = FileView(mounts)
     let defaultUser = world.fileUser(at: place)
     var user = account ?? defaultUser
-    user.bounds = defaultUser.bounds
+    user.boundingSet = defaultUser.boundingSet
     self.user = user
   }
 
@@ -80,7 +80,7 @@ extension System {
 
   /// Runs a query on the file system of the program's place. The result is recorded on the tape, so
   /// a replay gets the same one.
-  mutating func ask(
+  mutating func queryFiles(
     _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileAnswer
   ) -> FileAnswer {
     let shared = sharedWorld
@@ -90,7 +90,7 @@ extension System {
     var seen = seenFiles
     let answer = tape.perform(at: {
       let files =
-        seen.flatMap { $0.isOf(context) ? $0 : nil } ?? SeenFiles(shared.wrappedValue, context)
+        seen.flatMap { $0.isOf(context) ? $0 : nil } ?? FileViewCache(shared.wrappedValue, context)
       seen = files
       var user = files.user
       user.umask = umask
@@ -122,7 +122,7 @@ extension System {
     let absolutePath = absolute(path)
     if absolutePath == "/dev/null" { return .file(.text("")) }
     if let text = try readKernelParameter(at: absolutePath) { return .file(.text(text)) }
-    switch look(at: absolutePath) {
+    switch lookUp(at: absolutePath) {
     case .found(let real, let node):
       report(PathLimitations.abridgedFile(real))
       return node.isFile ? .file(node.content) : .folder
@@ -145,10 +145,10 @@ extension System {
   }
 
   /// Looks up a path in the simulated file system only. Returns nil if only the real disk can tell.
-  package mutating func known(_ path: String) -> KnownFile? {
+  package mutating func simulatedFile(_ path: String) -> KnownFile? {
     let absolutePath = absolute(path)
     if absolutePath == "/dev/null" { return .file(FileNode(.text(""))) }
-    switch look(at: absolutePath) {
+    switch lookUp(at: absolutePath) {
     case .found(_, let node): return node.isFile ? .file(node) : .folder
     case .unknown: return nil
     default: return .removed
@@ -159,7 +159,7 @@ extension System {
   package mutating func node(
     at path: String, followsLast: Bool = true
   ) -> Result<FileNode, FileProblem> {
-    switch look(at: absolute(path), followsLast: followsLast, isRead: false) {
+    switch lookUp(at: absolute(path), followsLast: followsLast, isRead: false) {
     case .found(_, let node): .success(node)
     case .problem(let problem): .failure(problem)
     default: .failure(.missing)
@@ -168,17 +168,17 @@ extension System {
 
   /// The path with its symbolic links resolved; nil if it does not exist.
   package mutating func realPath(_ path: String) -> String? {
-    if case .found(let real, _) = look(at: absolute(path), isRead: false) { return real }
+    if case .found(let real, _) = lookUp(at: absolute(path), isRead: false) { return real }
     return nil
   }
 
   /// Looks up an absolute path, and reports a note if a real machine would have the missing file.
   /// - Parameter isRead: true to require read permission for a file.
-  private mutating func look(
+  private mutating func lookUp(
     at path: String, followsLast: Bool = true, isRead: Bool = true
   ) -> FileAnswer {
     let usesRealDisk = context.place == .workstation
-    let answer = ask { view, disks, user throws(FileProblem) in
+    let answer = queryFiles { view, disks, user throws(FileProblem) in
       do throws(FileProblem) {
         let found = try view.find(path, disks, as: user, followsLast: followsLast)
         guard !isRead || found.node.isFolder || user.may(.read, found.node) else { throw .denied }
@@ -221,7 +221,7 @@ extension System {
   /// directory.
   package mutating func names(in path: String) -> [String]? {
     let absolutePath = absolute(path)
-    let answer = ask { view, disks, user throws(FileProblem) in
+    let answer = queryFiles { view, disks, user throws(FileProblem) in
       .names(try view.list(absolutePath, disks, as: user))
     }
     if case .names(let names) = answer { return names }
@@ -235,7 +235,7 @@ extension System {
     let absolutePath = absolute(path)
     var entries: [(name: String, isFolder: Bool)] = []
     for name in names(in: absolutePath) ?? [] {
-      entries.append((name, known(absolutePath + "/" + name) == .folder))
+      entries.append((name, simulatedFile(absolutePath + "/" + name) == .folder))
     }
     guard context.place == .workstation else { return entries }
     let diskPath = World.diskPath(absolutePath)
@@ -244,7 +244,7 @@ extension System {
     for line in (text ?? "").split(separator: "\n").map(String.init) {
       let name = line.hasSuffix("/") ? String(line.dropLast()) : line
       if entries.contains(where: { $0.name == name }) { continue }
-      if case .removed? = known(absolutePath + "/" + name) { continue }
+      if case .removed? = simulatedFile(absolutePath + "/" + name) { continue }
       entries.append((name, line.hasSuffix("/")))
     }
     return entries.sorted { $0.name.precedes($1.name) }
@@ -252,7 +252,9 @@ extension System {
 
   /// The mounts of the program's machine or container, for `mount` and `df`.
   package mutating func mounts() -> [Mount] {
-    if case .mounts(let mounts) = ask({ view, _, _ throws(FileProblem) in .mounts(view.mounts) }) {
+    if case .mounts(let mounts) = queryFiles({ view, _, _ throws(FileProblem) in
+      .mounts(view.mounts)
+    }) {
       return mounts
     }
     return []

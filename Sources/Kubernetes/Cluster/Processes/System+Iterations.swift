@@ -41,7 +41,7 @@ extension System {
     // A transparent lookahead would charge for the iterations that a replay skips.
     var loop = NestedLoop(
       number: nestedLoopCount, start: tape.position, iterationStart: tape.position,
-      replacesLookahead: effort.steps < NestedLoop.shortReplay || conversations > 0
+      replacesLookahead: effort.steps < NestedLoop.shortReplay || interactiveShellDepth > 0
         || world.process(pid).map { world.isLogged($0) } == true)
     guard case .iteration(let saved)? = tape.next, saved.number == loop.number else { return loop }
     _ = tape.perform(at: { .iteration(saved) })
@@ -75,7 +75,8 @@ extension System {
     return {
       [
         context, session, outputSink, errorSink, standardInput, running, loops, depth,
-        shellDepth = conversations, reasons, failure, untestedFailure, listing, lastLimitation,
+        shellDepth = interactiveShellDepth, reasons, failure, untestedFailure, listing,
+        lastLimitation,
         prefetched, hasWaited, signalsTaken, nestedLoopCount, skippedAnswers
       ] system in
       system.context = context
@@ -87,7 +88,7 @@ extension System {
       system.running = running
       system.loops = loops
       system.depth = depth
-      system.conversations = shellDepth
+      system.interactiveShellDepth = shellDepth
       system.reasons = reasons
       system.failure = failure
       system.untestedFailure = untestedFailure

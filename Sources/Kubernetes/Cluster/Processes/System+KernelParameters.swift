@@ -9,7 +9,7 @@ extension System {
   /// The sysctl name for a path in `/proc/sys`, whether or not it exists; nil for any other path.
   private mutating func kernelParameter(at path: String) -> String? {
     guard machineName != nil, let name = KernelParameterFiles.name(at: absolute(path)),
-      known(path) != .folder
+      simulatedFile(path) != .folder
     else { return nil }
     return name
   }
@@ -44,7 +44,7 @@ extension System {
     // The workstation's user may write other files without sudo, but not these.
     if context.place == .workstation, context.account == nil { return .failure(.denied) }
     let absolutePath = absolute(path)
-    let answer = ask { view, disks, user throws(FileProblem) in
+    let answer = queryFiles { view, disks, user throws(FileProblem) in
       guard user.may(.write, try view.find(absolutePath, disks, as: user).node) else {
         throw .denied
       }
@@ -60,7 +60,7 @@ extension System {
   package mutating func flushKernelParameter(_ sink: Sink) throws(Halt) -> Bool {
     guard case .file(let location) = sink, location.disk.hasPrefix(Self.parameterDisk), !isPreview
     else { return true }
-    let answer = ask { _, disks, _ throws(FileProblem) in
+    let answer = queryFiles { _, disks, _ throws(FileProblem) in
       guard case .node(let node)? = disks[location.disk, location.path] else { return .unknown }
       return .found(path: location.path, node)
     }

@@ -9,7 +9,7 @@ extension System {
   /// A program cannot look ahead past the disk, so one wait per file would cost quadratic time.
   package mutating func prefetch(_ paths: [String]) throws(Halt) {
     guard paths.count >= Self.smallestBatch else { return }
-    let diskPaths = paths.filter { known($0) == nil }.map { World.diskPath(absolute($0)) }
+    let diskPaths = paths.filter { simulatedFile($0) == nil }.map { World.diskPath(absolute($0)) }
     for (path, file) in zip(diskPaths, try diskFiles(diskPaths)) { prefetched[path] = file }
   }
 
@@ -39,7 +39,7 @@ extension SyscallResult {
 }
 
 extension Process {
-  /// Takes the file that `wantedFile` names; returns true if the program can now resume.
+  /// Takes the file that `awaitedFile` names; returns true if the program can now resume.
   mutating func receive(file: SyscallResult) -> Bool {
     guard case .diskFiles(let paths, _)? = tape.pending else {
       tape.resolve(file)

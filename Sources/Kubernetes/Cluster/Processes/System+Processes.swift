@@ -126,10 +126,10 @@ extension World {
     }
     if name == "kubelet" {
       lines += kubeletLog(host, pid: pid)
-      lines += unitLog.runtimeComplaints(on: host, pid: pid, until: now)
+      lines += unitLog.runtimeErrorLines(on: host, pid: pid, until: now)
     }
     for entry in unitLog.lines where entry.unit == name && entry.host == host {
-      if entry.isWhole {
+      if entry.isVerbatim {
         lines.append(line(entry.text, entry.at))
         continue
       }

@@ -62,7 +62,8 @@ extension System {
     context = other
     self.place = place
     let outer = (
-      outputSink: outputSink, errorSink: errorSink, depth: depth, conversations: conversations,
+      outputSink: outputSink, errorSink: errorSink, depth: depth,
+      conversations: interactiveShellDepth,
       captures: captured.count
     )
     let savedTraps = outerTraps
@@ -92,7 +93,7 @@ extension System {
       while captured.count > outer.captures { _ = endCapture() }
       outputSink = outer.outputSink
       errorSink = outer.errorSink
-      conversations = outer.conversations
+      interactiveShellDepth = outer.conversations
       lostPlace = nil
       throw .killed
     }
@@ -129,7 +130,7 @@ extension System {
   }
 
   /// The exit code and output of a process, without waiting; nil while it runs.
-  package mutating func pastEnd(of pid: Int) -> (status: Int32, output: String, error: String)? {
+  package mutating func exitResult(of pid: Int) -> (status: Int32, output: String, error: String)? {
     if isRunning(pid) { return nil }
     guard world.processes.indices.contains(pid) else { return (127, "", "") }
     let process = world.processes[pid]

@@ -27,7 +27,7 @@ extension System {
 
   /// True if `name` is the main program of the container's image.
   package func hasOwnProgram(_ name: String) -> Bool {
-    container(at: context.place)?.image?.owns(FilePath.split(name).name) ?? false
+    container(at: context.place)?.image?.hasSpecificProgram(FilePath.split(name).name) ?? false
   }
 
   /// True when the name of the container's image contains this text.
@@ -48,7 +48,7 @@ extension System {
     guard machineName == nil,
       let path = ServerPackage(FilePath.split(name).name, on: imageBase)?.programs.first,
       Servers.find(name) != nil,
-      known(path)?.isFile == true
+      simulatedFile(path)?.isFile == true
     else { return false }
     return true
   }
@@ -68,7 +68,9 @@ extension System {
   }
 
   /// True in a container's main process outside an interactive shell, where Ctrl-C cannot occur.
-  package var isUnattended: Bool { world.process(pid)?.role == .container && conversations == 0 }
+  package var isUnattended: Bool {
+    world.process(pid)?.role == .container && interactiveShellDepth == 0
+  }
 }
 
 extension World {
@@ -108,11 +110,11 @@ extension World {
     if server.process == nil {
       return resolve(pid, .ended(start.status, output: output, error: error), cause: cause)
     }
-    tell(start.log, of: pid)
+    appendOutput(start.log, of: pid)
   }
 
   /// Adds a server's log lines to the output of the process that waits for it.
-  mutating func tell(_ lines: [ServerHost.LogPiece], of pid: Int) {
+  mutating func appendOutput(_ lines: [ServerHost.LogEntry], of pid: Int) {
     for line in lines {
       keep(
         Process.Piece(stream: line.isError ? .error : .output, text: line.text, at: now), of: pid)

@@ -25,7 +25,7 @@ extension System {
     var disk = DiskSurvey()
     guard context.place == .workstation else { return disk }
     let roots: [String] = paths.filter { !$0.isEmpty }.map(absolute)
-    let unknown: [String] = roots.filter { known($0) == nil }
+    let unknown: [String] = roots.filter { simulatedFile($0) == nil }
     for (path, rows) in zip(unknown, try responses(unknown, glob: "", search: "")) {
       if let entry = DiskQuery.entries(in: rows).first {
         disk.nodes[path] = .success(entry.node)
@@ -42,7 +42,7 @@ extension System {
     var folders: [String] = roots.filter { (try? node(at: $0, or: disk).get())?.isFolder == true }
     for _ in 0..<min(depth, 40) where !folders.isEmpty {
       folders = try list(folders, into: &disk, matching: glob, search: search)
-        .filter { !isSkipped($0) && known($0) != .removed }
+        .filter { !isSkipped($0) && simulatedFile($0) != .removed }
     }
     return disk
   }
@@ -82,7 +82,7 @@ extension System {
   ) -> Result<FileNode, FileProblem> {
     let simulated: Result<FileNode, FileProblem> = node(at: path, followsLast: followsLast)
     guard case .failure(.missing) = simulated, let found = disk.nodes[absolute(path)],
-      known(path) == nil
+      simulatedFile(path) == nil
     else { return simulated }
     return found
   }
@@ -94,7 +94,7 @@ extension System {
     guard let found = disk.names[absolutePath] else {
       return simulated ?? ((try? disk.nodes[absolutePath]?.get())?.isFolder == true ? [] : nil)
     }
-    let present: [String] = found.filter { known(absolutePath + "/" + $0) != .removed }
+    let present: [String] = found.filter { simulatedFile(absolutePath + "/" + $0) != .removed }
     return Array(Set(present + (simulated ?? []))).sortedByBytes()
   }
 

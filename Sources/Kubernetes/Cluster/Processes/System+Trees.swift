@@ -8,7 +8,7 @@ extension System {
     let absolutePath = absolute(path)
     var found: [TarArchive.Entry] = []
     let (folder, name) = FilePath.split(absolutePath)
-    let mode = known(absolutePath) == nil ? try diskModes(in: folder)[name] : nil
+    let mode = simulatedFile(absolutePath) == nil ? try diskModes(in: folder)[name] : nil
     try walking(absolutePath, for: .copying) { system throws(Halt) in
       try system.collect(absolutePath, "", &found, depth: 0, mode: mode)
     }

@@ -42,7 +42,7 @@ extension System {
   /// set, until it reads a line.
   package mutating func attached(
     to pid: Int, seen: Int, forInput: Bool
-  ) throws(Halt) -> AttachedNews {
+  ) throws(Halt) -> AttachUpdate {
     guard case .attached(let update) = try perform(.attach(pid, seen: seen, forInput: forInput))
     else { preconditionFailure("an attachment was answered by something else") }
     return update
@@ -79,9 +79,9 @@ extension System {
   /// True when a program that small images lack is available here: it came with the image, or was installed.
   package mutating func hasPackaged(_ program: String) -> Bool {
     guard !SystemPackage.isEverywhere(program),
-      let image = container(at: context.place)?.image, !image.brings(program)
+      let image = container(at: context.place)?.image, !image.includesProgram(program)
     else { return true }
-    if known(SystemPackage.path(of: program))?.isFile == true { return true }
+    if simulatedFile(SystemPackage.path(of: program))?.isFile == true { return true }
     return false
   }
 

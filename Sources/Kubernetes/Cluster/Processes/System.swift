@@ -104,7 +104,7 @@ package struct System: Sendable {
   /// The world's disks, including this run's changes.
   var disks: Disks
   /// A cache of the file system view that was used last.
-  var seenFiles: SeenFiles?
+  var seenFiles: FileViewCache?
   /// Disk files that were read in a batch and not used yet, by path.
   var prefetched: [String: SyscallResult] = [:]
   /// The inputs that the previous run parsed, and those that this run has needed so far.
@@ -131,7 +131,7 @@ package struct System: Sendable {
   /// checkpoint and must use a `NestedLoop`.
   package var depth = 0
   /// The number of nested interactive shells.
-  package var conversations = 0
+  package var interactiveShellDepth = 0
   /// Where the innermost program runs.
   var place: ProcessContext.Place
   /// The container that the program has entered, as it was then. A later run may find it gone.
@@ -196,7 +196,7 @@ package struct System: Sendable {
   /// throws if the result ends the current command.
   mutating func perform(_ call: Syscall) throws(Halt) -> SyscallResult {
     if isPreview || lookahead?.isAbandoned == true { throw .suspended }
-    effort.ask()
+    effort.spendOnCall()
     lastLimitation = nil
     if case .startTool = call { record(.request) }
     try checkEffort()
@@ -286,7 +286,7 @@ package struct System: Sendable {
 
   /// The text of a file in the simulated file system. It never reads the real disk.
   package mutating func worldFile(_ path: String) -> String? {
-    guard case .file(let node)? = known(path) else { return nil }
+    guard case .file(let node)? = simulatedFile(path) else { return nil }
     return node.text
   }
 

@@ -38,8 +38,8 @@ extension ProxyPort {
     let spec = service.spec
     nodePort = UInt16(truncatingIfNeeded: port.nodePort)
     externalAddresses = spec.externalIPs.compactMap { IPv4Address(parsing: $0) }
-    staysInside = spec.internalTrafficPolicy == "Local"
-    staysOutside = spec.externalTrafficPolicy == "Local"
+    isInternalPolicyLocal = spec.internalTrafficPolicy == "Local"
+    isExternalPolicyLocal = spec.externalTrafficPolicy == "Local"
     // A load balancer in proxy mode sends to the node ports; no packet arrives with its address.
     balancerAddresses = (service.status.loadBalancer["ingress"]?.array ?? [])
       .filter { $0["ipMode"]?.string != "Proxy" }
@@ -47,7 +47,8 @@ extension ProxyPort {
     sourceRanges = (spec.rest["loadBalancerSourceRanges"]?.array ?? []).compactMap {
       $0.string.flatMap { CIDR(parsing: $0) }
     }
-    if spec.type == "LoadBalancer", staysOutside, let check = spec.rest["healthCheckNodePort"]?.int
+    if spec.type == "LoadBalancer", isExternalPolicyLocal,
+      let check = spec.rest["healthCheckNodePort"]?.int
     {
       healthCheckPort = UInt16(truncatingIfNeeded: check)
     }

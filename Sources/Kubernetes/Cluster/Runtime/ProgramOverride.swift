@@ -32,7 +32,7 @@ extension System {
 extension World {
   /// False for a pod's container that has only its catalog image's files, which saves assembling its file view.
   fileprivate func mayOverridePrograms(at place: ProcessContext.Place) -> Bool {
-    registry.hasBuilds || files[DiskName.layer(place)] != nil
+    registry.hasCustomImages || files[DiskName.layer(place)] != nil
       || container(at: place)?.spec.hasOwnMounts != false
   }
 }

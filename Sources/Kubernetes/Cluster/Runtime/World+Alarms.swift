@@ -27,7 +27,7 @@ extension World {
     }
   }
 
-  mutating func ringAlarms(at place: Place, cause: EventID) {
+  mutating func fireAlarms(at place: Place, cause: EventID) {
     // The event may belong to an earlier run of the container.
     while let index = servers(at: place).firstIndex(where: { $0.wakeTime.map { $0 <= now } == true }
     ) {
@@ -36,7 +36,7 @@ extension World {
       if server.isFrozen { continue }
       ServerRunner.wake(server: index, at: place, cause: cause, &self) { lines, world in
         if let pid = server.process {
-          world.tell(lines, of: pid)
+          world.appendOutput(lines, of: pid)
         } else {
           world.log(lines, at: place)
         }

@@ -28,7 +28,7 @@ extension World {
       runtime.servers[place]?[index].ports = pending.ports
       wireServers(at: place, cause: cause)
       if let pid = server.process {
-        tell(pending.log, of: pid)
+        appendOutput(pending.log, of: pid)
       } else {
         log(pending.log, at: place)
       }

@@ -52,7 +52,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     ContainerLogging.log(at: place, self)
   }
 
-  mutating func log(_ lines: [ServerHost.LogPiece], at place: ProcessContext.Place) {
+  mutating func log(_ lines: [ServerHost.LogEntry], at place: ProcessContext.Place) {
     ContainerLogging.appendLog(lines, at: place, &self)
   }
 
@@ -96,7 +96,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   package mutating func writeFiles(_ changes: [FileChange]) {
     for change in changes {
       files.make(change)
-      if !fileWatchers.isEmpty { tellWatchers(of: change, cause: EventID(0)) }
+      if !fileWatchers.isEmpty { notifyFileWatchers(of: change, cause: EventID(0)) }
     }
   }
 
@@ -163,7 +163,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   package mutating func endAll(in place: ProcessContext.Place) {
     endFaults(at: place)
     runtime.servers[place] = nil
-    if !runtime.cpuShares.isEmpty { runtime.cpuShares[place] = nil }
+    if !runtime.cpuQuotas.isEmpty { runtime.cpuQuotas[place] = nil }
     if !provisioners.isEmpty { DynamicProvisioning.stop(at: place, &self) }
     endController(at: place)
     removePrograms(in: place)
@@ -252,7 +252,8 @@ extension World: LifecycleEnvironment, ServerEnvironment {
       runtime.standaloneContainer(at: place) == nil
       ? DockerDaemon.createdContainer(at: place, self) : nil
     return ProgramLookup(
-      view: fileView(at: place), disks: files, folder: created?.folder ?? folder(at: place),
+      view: fileView(at: place), disks: files,
+      folder: created?.workingDirectory ?? folder(at: place),
       searchPath: (created?.variables ?? variables(at: place))["PATH"] ?? "",
       image: created?.image ?? runtimeContainer(at: place)?.image, registry: registry)
   }
@@ -293,7 +294,9 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   }
 
   package mutating func serveQueuedRequests(at place: Place, cause: EventID?) {
-    for request in faults.takeQuestions(for: place) { serve(request, answers: [], cause: cause) }
+    for request in faults.takeQueuedRequests(for: place) {
+      serve(request, answers: [], cause: cause)
+    }
   }
 
   @discardableResult

@@ -30,7 +30,7 @@ extension World: MountEnvironment, ProvisioningEnvironment {
     DynamicProvisioning.start(program, at: place, cause: cause, &self)
   }
 
-  mutating func tellProvisioners(of record: any Record, cause: EventID?) {
+  mutating func notifyProvisioners(of record: any Record, cause: EventID?) {
     DynamicProvisioning.observe(record, cause: cause, &self)
   }
 

@@ -17,7 +17,7 @@ protocol FaultEnvironment {
   mutating func freeze(container place: ProcessContext.Place, _ isFrozen: Bool, cause: EventID?)
   mutating func keepDown(
     _ isDown: Bool, dockerContainer id: String, on host: String, cause: EventID?)
-  mutating func materialiseNetwork()
+  mutating func materializeNetwork()
   @discardableResult
   mutating func schedule(
     _ body: EventPayload.Body, afterMicroseconds delay: Int64, cause: EventID?, background: Bool
@@ -45,7 +45,7 @@ enum FaultInjector {
     case .start, .hang, .slow:
       guard isRunning else { return }
       for role in env.roles(ofContainer: place) { env.inflict(fault, on: role, cause: cause) }
-      if fault != .start { env.materialiseNetwork() }
+      if fault != .start { env.materializeNetwork() }
       if case .slow(let delay) = fault { return env.faults.set(.container(place), delay: delay) }
       if fault == .hang {
         env.faults.hold(.container(place))
@@ -59,7 +59,7 @@ enum FaultInjector {
 
   /// Clears a container's faults and queued requests when its processes end.
   static func endFaults(at place: ProcessContext.Place, _ env: inout some FaultEnvironment) {
-    _ = env.faults.takeQuestions(for: place)
+    _ = env.faults.takeQueuedRequests(for: place)
     guard env.faults.impairsAny, env.faults.state(of: .container(place)) != .running else { return }
     for component in env.roles(ofContainer: place) + [.container(place)] {
       env.faults.forget(component)

@@ -31,7 +31,7 @@ package struct Faults: Sendable {
   var undelivered: [(client: Component, message: EventPayload.Body)] = []
 
   /// The requests that wait in the sockets of suspended servers.
-  private var questions: [(place: ProcessContext.Place, question: ServiceRequest)] = []
+  private var queuedRequests: [(place: ProcessContext.Place, question: ServiceRequest)] = []
 
   package init() {}
 
@@ -103,7 +103,7 @@ package struct Faults: Sendable {
     case .response(_, let component, _), .watchEvent(_, let component):
       return keep(signal, for: component)
     case .wake(let component, let wake):
-      if component == .apiServer || wake.isOfRuntime { return false }
+      if component == .apiServer || wake.firesWithoutComponent { return false }
       return keep(signal, for: component)
     case .dockerRequest(_, let host, _), .docker(_, let host):
       return keep(signal, for: .dockerd(on: host))
@@ -121,16 +121,16 @@ package struct Faults: Sendable {
   /// so it replaces earlier ones.
   mutating func keep(_ request: ServiceRequest, for place: ProcessContext.Place) {
     if !request.isDatagram {
-      questions.removeAll { $0.place == place && $0.question.socket == request.socket }
+      queuedRequests.removeAll { $0.place == place && $0.question.socket == request.socket }
     }
     // The queue is bounded, like a socket's buffer.
-    if questions.count < 512 { questions.append((place, request)) }
+    if queuedRequests.count < 512 { queuedRequests.append((place, request)) }
   }
 
-  mutating func takeQuestions(for place: ProcessContext.Place) -> [ServiceRequest] {
-    if questions.isEmpty { return [] }
-    defer { questions.removeAll { $0.place == place } }
-    return questions.filter { $0.place == place }.map(\.question)
+  mutating func takeQueuedRequests(for place: ProcessContext.Place) -> [ServiceRequest] {
+    if queuedRequests.isEmpty { return [] }
+    defer { queuedRequests.removeAll { $0.place == place } }
+    return queuedRequests.filter { $0.place == place }.map(\.question)
   }
 
   // MARK: Slow
@@ -146,15 +146,17 @@ package struct Faults: Sendable {
 }
 
 /// The current state of a component.
-package enum Wellbeing: Hashable, Sendable {
+package enum ComponentState: Hashable, Sendable {
   case running, down, hung, slow
 }
 
 extension Faults {
   /// True if a component is down or hung.
-  package func isAway(_ component: Component) -> Bool { isDown(component) || isHung(component) }
+  package func isDownOrHung(_ component: Component) -> Bool {
+    isDown(component) || isHung(component)
+  }
 
-  package func state(of component: Component) -> Wellbeing {
+  package func state(of component: Component) -> ComponentState {
     if isDown(component) { return .down }
     if isHung(component) { return .hung }
     return delay(of: component) > 0 ? .slow : .running

@@ -47,7 +47,8 @@ extension KubeletStartup {
       ?? .emptyObject
     let original = env.interpreter.manifest(configuration(env)).value ?? .emptyObject
     let actualFlags = flags(on: host, env)
-    let originalFlags = flags(in: start) + flags(in: originalText(of: kubeadmFlags, on: host) ?? "")
+    let originalFlags =
+      flags(in: dropInText) + flags(in: originalText(of: kubeadmFlags, on: host) ?? "")
     var notes = (tree.object ?? Fields()).compactMap { key, value in
       original[key] == value ? nil : KubeletLimitations.fields[key]
     }

@@ -8,7 +8,7 @@ import Wire
 /// The files that a kubelet needs to start, which are its systemd drop-in, its configuration and
 /// its kubeconfig, and the startup failures that editing them can cause.
 enum KubeletStartup {
-  private static let access = "/etc/kubernetes/kubelet.conf"
+  private static let kubeconfigPath = "/etc/kubernetes/kubelet.conf"
   private static let bootstrap = "/etc/kubernetes/bootstrap-kubelet.conf"
   static let dropIn = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf"
 
@@ -17,13 +17,15 @@ enum KubeletStartup {
     // On a control plane node, `CertificateFiles` supplies ca.crt.
     if env.wrappedValue.controlPlane?.nodes.contains(host) == true {
       return GeneratedFiles([
-        NodePaths.kubeletConfig: { configuration(env.wrappedValue) }, Self.dropIn: { Self.start },
-        Self.access: { kubeletAccess(host, env.wrappedValue) },
+        NodePaths.kubeletConfig: { configuration(env.wrappedValue) },
+        Self.dropIn: { Self.dropInText },
+        Self.kubeconfigPath: { kubeletKubeconfig(host, env.wrappedValue) },
       ])
     }
     return GeneratedFiles([
-      NodePaths.kubeletConfig: { configuration(env.wrappedValue) }, Self.dropIn: { Self.start },
-      Self.access: { kubeletAccess(host, env.wrappedValue) },
+      NodePaths.kubeletConfig: { configuration(env.wrappedValue) },
+      Self.dropIn: { Self.dropInText },
+      Self.kubeconfigPath: { kubeletKubeconfig(host, env.wrappedValue) },
       "/etc/kubernetes/pki/ca.crt": {
         env.wrappedValue.serverCertificates.certificate("ca")?.pem ?? ""
       },
@@ -66,7 +68,7 @@ enum KubeletStartup {
   }
 
   /// The original text of `dropIn`.
-  static let start = """
+  static let dropInText = """
     # How kubeadm has the kubelet started.
     [Service]
     Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
@@ -79,7 +81,7 @@ enum KubeletStartup {
     """
 
   /// The text of the kubelet's kubeconfig.
-  private static func kubeletAccess(_ host: String, _ env: some UnitEnvironment) -> String {
+  private static func kubeletKubeconfig(_ host: String, _ env: some UnitEnvironment) -> String {
     let certificate = "/var/lib/kubelet/pki/kubelet-client-current.pem"
     let user = "system:node:" + host
     let tree: Value = [
@@ -176,12 +178,12 @@ enum KubeletStartup {
     }
     let view = env.fileView(at: .host(host))
     func text(_ path: String) -> String? { (try? view.find(path, env.files))?.node.text }
-    let lines = (text(Self.dropIn) ?? Self.start).split(separator: "\n")
+    let lines = (text(Self.dropIn) ?? Self.dropInText).split(separator: "\n")
     let command = lines.last { $0.hasPrefix("ExecStart=/") }?.dropFirst(10) ?? ""
     let program = String(command.prefix { $0 != " " })
     if program != "/usr/bin/kubelet" { return KubeletFault(rule: .missing(.program(program))) }
     if let flagFault { return flagFault }
-    let hasKubeconfig = text(Self.access) != nil || text(Self.bootstrap) != nil
+    let hasKubeconfig = text(Self.kubeconfigPath) != nil || text(Self.bootstrap) != nil
     guard let settings = text(NodePaths.kubeletConfig) else {
       return KubeletFault(
         rule: .missing(.file(NodePaths.kubeletConfig)),
@@ -202,19 +204,21 @@ enum KubeletStartup {
     }
     if !hasKubeconfig {
       return KubeletFault(
-        rule: .missing(.file(Self.access)),
+        rule: .missing(.file(Self.kubeconfigPath)),
         error:
           "failed to run Kubelet: unable to load bootstrap kubeconfig: stat \(Self.bootstrap): no such file or directory"
       )
     }
     if let runtimeFault { return runtimeFault }
-    let kubeconfig: Value? = text(Self.access).flatMap { env.interpreter.manifest($0).value }
+    let kubeconfig: Value? = text(Self.kubeconfigPath).flatMap {
+      env.interpreter.manifest($0).value
+    }
     let server = kubeconfig?["clusters"]?[0]?["cluster"]?["server"]?.string
     guard let server, !env.isServerURL(server) else { return nil }
     let endpoint = server.split(separator: "/").last.map(String.init) ?? server
     return KubeletFault(
       rule: .mismatch(
-        .directive("server", file: Self.access), wanted: server, found: env.serverURL),
+        .directive("server", file: Self.kubeconfigPath), wanted: server, found: env.serverURL),
       error:
         "\"Unable to register node with API server\" err=\(goQuoted("Post \"\(server)/api/v1/nodes\": dial tcp \(endpoint): connect: connection refused")) node=\(goQuoted(host))",
       isAlive: true)
@@ -268,7 +272,7 @@ extension UnitLog {
 
   /// The errors that a running kubelet logs every five seconds while containerd is down. Only the
   /// last minute of each outage is generated.
-  func runtimeComplaints(on host: String, pid: (Instant) -> Int, until now: Instant) -> [Process
+  func runtimeErrorLines(on host: String, pid: (Instant) -> Int, until now: Instant) -> [Process
     .Piece]
   {
     var pieces: [Process.Piece] = []
@@ -318,6 +322,6 @@ extension UnitLog {
       ]
     }
     if !fault.isAlive { lines.append(unit + "Failed with result 'exit-code'.") }
-    for line in lines { say(line, unit: "kubelet", host: host, at: now, isWhole: true) }
+    for line in lines { appendLine(line, unit: "kubelet", host: host, at: now, isWhole: true) }
   }
 }

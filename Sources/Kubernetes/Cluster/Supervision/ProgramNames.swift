@@ -26,7 +26,7 @@ enum ProgramNames {
     var programs = UnitTable.units(of: host, env).map { unit in
       let names = [ProcessEntry.program(of: unit.command), unit.name]
       return NamedProgram(
-        names: unit.component.isOfControlPlane ? [unit.name] : names, component: unit.component)
+        names: unit.component.isControlPlane ? [unit.name] : names, component: unit.component)
     }
     if env.isLaboratory, let fabric = env.network?.fabric, let machine = fabric.machine(named: host)
     {

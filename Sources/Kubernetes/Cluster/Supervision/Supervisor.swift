@@ -21,13 +21,13 @@ protocol SupervisorEnvironment: UnitStatusEnvironment {
 
   // MARK: Control plane
 
-  mutating func movesManifest(of component: Component, away isAway: Bool) -> Bool
+  mutating func moveManifest(of component: Component, away isAway: Bool) -> Bool
   mutating func killContainer(of component: Component, status: Int32) -> Bool
   mutating func setHealth(of component: Component, isHung: Bool)
   mutating func setMember(_ index: Int, up isUp: Bool, cause: EventID?)
   mutating func giveUpLease(of component: Component)
   mutating func logLostLease(of component: Component)
-  mutating func chooseWorkers(cause: EventID?)
+  mutating func chooseActiveInstances(cause: EventID?)
   mutating func answerWaiting(cause: EventID?)
 }
 
@@ -42,7 +42,7 @@ enum Supervisor {
   ) {
     switch fault {
     case .stop:
-      if env.movesManifest(of: component, away: true) { return }
+      if env.moveManifest(of: component, away: true) { return }
       if !env.faults.isDown(component) { env.giveUpLease(of: component) }
       // Cancel any pending restart.
       env.cancelTimers(of: component)
@@ -54,7 +54,7 @@ enum Supervisor {
     case .start:
       env.faults.set(component, delay: 0)
       if env.faults.isHung(component) { return resume(component, &env) }
-      if env.movesManifest(of: component, away: false) { return }
+      if env.moveManifest(of: component, away: false) { return }
       guard env.faults.isDown(component) else { return }
       env.cancelTimers(of: component)
       let delay = component == .apiServer ? Self.serverStart : 0
@@ -73,7 +73,7 @@ enum Supervisor {
     _ env: inout some SupervisorEnvironment
   ) {
     env.logLostLease(of: component)
-    if case .unit(let name, let host) = component, env.isOfNetwork(name, on: host) {
+    if case .unit(let name, let host) = component, env.isNetworkUnit(name, on: host) {
       return env.inflict(.crash, onNetworkUnit: name, of: host)
     }
     if env.killContainer(of: component, status: status) || env.faults.isDown(component) { return }
@@ -122,7 +122,7 @@ enum Supervisor {
     env.faults.hold(component)
     env.setHealth(of: component, isHung: true)
     if case .etcd(let member) = component { env.setMember(member, up: false, cause: nil) }
-    env.chooseWorkers(cause: nil)
+    env.chooseActiveInstances(cause: nil)
   }
 
   /// Continues a hung component (SIGCONT), and delivers its queued events in order.
@@ -138,6 +138,6 @@ enum Supervisor {
     case .standby: _ = env.killContainer(of: component, status: 1)
     default: break
     }
-    if case .etcd = component { env.chooseWorkers(cause: nil) }
+    if case .etcd = component { env.chooseActiveInstances(cause: nil) }
   }
 }

@@ -17,7 +17,7 @@ protocol UnitEnvironment: Sendable {
   var interpreter: any Interpreter { get }
 
   func fileView(at place: ProcessContext.Place) -> FileView
-  func isOfNetwork(_ name: String, on host: String) -> Bool
+  func isNetworkUnit(_ name: String, on host: String) -> Bool
   func isServerURL(_ url: String) -> Bool
   func isDown(_ component: Component) -> Bool
   func isControlPlaneMachine(_ host: String) -> Bool

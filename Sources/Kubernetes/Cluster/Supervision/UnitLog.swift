@@ -23,16 +23,16 @@ struct UnitLog: Sendable {
     let at: Instant
     let text: String
     /// True if the line is printed verbatim, without the program's name and log header.
-    let isWhole: Bool
+    let isVerbatim: Bool
   }
 
   private(set) var entries: [Entry] = []
   private(set) var lines: [Line] = []
 
-  mutating func say(
+  mutating func appendLine(
     _ text: String, unit: String, host: String, at: Instant, isWhole: Bool = false
   ) {
-    lines.append(Line(host: host, unit: unit, at: at, text: text, isWhole: isWhole))
+    lines.append(Line(host: host, unit: unit, at: at, text: text, isVerbatim: isWhole))
   }
 
   /// Records a change, unless the service is already in that state. Every service begins as

@@ -70,9 +70,9 @@ enum UnitStatus {
   }
 
   /// The current state of a unit, container, process or control plane component.
-  static func state(of component: Component, _ env: some UnitStatusEnvironment) -> Wellbeing {
+  static func state(of component: Component, _ env: some UnitStatusEnvironment) -> ComponentState {
     switch component {
-    case .unit(let name, let host) where env.isOfNetwork(name, on: host):
+    case .unit(let name, let host) where env.isNetworkUnit(name, on: host):
       guard let fabric = env.network?.fabric, let machine = fabric.machine(named: host) else {
         break
       }

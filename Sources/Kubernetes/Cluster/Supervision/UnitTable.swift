@@ -7,7 +7,7 @@ enum UnitTable {
   /// Empty if `host` is not a machine with systemd.
   static func units(of host: String, _ env: some UnitEnvironment) -> [MachineUnit] {
     let isNode = env.kubelets[host] != nil
-    let isOfLaboratory = env.isLaboratory && env.isOfNetwork("flanneld", on: host)
+    let isOfLaboratory = env.isLaboratory && env.isNetworkUnit("flanneld", on: host)
     guard
       isNode || env.isLaboratoryMachine(host) || env.docker.isInstalled(on: host)
         || env.isControlPlaneMachine(host)

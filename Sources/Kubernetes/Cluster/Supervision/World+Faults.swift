@@ -13,7 +13,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
     case .container(let place):
       FaultInjector.inflict(fault, onContainer: place, cause: cause, &self)
     case .process(let pid): FaultInjector.inflict(fault, onProcess: pid, cause: cause, &self)
-    case .unit(let name, let host) where isOfNetwork(name, on: host):
+    case .unit(let name, let host) where isNetworkUnit(name, on: host):
       inflict(fault, onNetworkUnit: name, of: host)
     default:
       Supervisor.inflict(fault, on: component, cause: cause, &self)
@@ -75,7 +75,11 @@ extension World: FaultEnvironment, SupervisorEnvironment {
 
   mutating func cancelTimers(of component: Component) {
     queue.cancel { signal in
-      if case .wake(component, let wake) = signal.body { !wake.isOfRuntime } else { false }
+      if case .wake(component, let wake) = signal.body {
+        !wake.firesWithoutComponent
+      } else {
+        false
+      }
     }
   }
 
@@ -86,7 +90,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
   }
 
   /// Queues an event if its recipient is hung, and returns whether it did.
-  mutating func isHeld(_ signal: EventPayload) -> Bool {
+  mutating func queueIfHung(_ signal: EventPayload) -> Bool {
     faults.keepIfHung(signal)
   }
 
@@ -136,7 +140,7 @@ extension World {
   }
 
   /// Gives a starting component its leader election identity and its settings.
-  mutating func enrol(_ component: Component, _ event: EventID) {
+  mutating func prepareElection(_ component: Component, _ event: EventID) {
     let host = controlPlane?.part(component)?.node ?? Self.host
     let random = api.random.derived(event.number)
     switch component {
@@ -171,13 +175,13 @@ extension World {
 
   /// The microseconds until the API server responds, including `slow` faults and the timeouts of
   /// health checks on unresponsive components.
-  func answerTime(for request: Request) -> Int64 {
+  func responseTime(for request: Request) -> Int64 {
     var time = Effects.messageDelay + faults.delay(of: .apiServer)
     if let leader = etcd.leader { time += faults.delay(of: .etcd(leader)) }
     if request.kind == Catalog.componentStatuses {
-      time += api.health.patience(with: request.name)
+      time += api.health.checkDuration(with: request.name)
     }
-    if !api.health.hasStore { time += HealthPath(request.path)?.patience ?? 0 }
+    if !api.health.hasStore { time += HealthPath(request.path)?.storeTimeout ?? 0 }
     return time
   }
 }

@@ -37,7 +37,7 @@ extension World {
   /// A Node that was deleted while its kubelet ran. The kubelet registers once for each start (`registrationCompleted`
   /// in pkg/kubelet/kubelet_node_status.go), so a real cluster needs an operator too.
   package func missingNode(_ name: String) -> Reason? {
-    guard kubelets[name]?.reports.machine != nil, !faults.isAway(.kubelet(name)),
+    guard kubelets[name]?.reports.machine != nil, !faults.isDownOrHung(.kubelet(name)),
       api.store.get(Node.self, ObjectKey("", name)) == nil
     else { return nil }
     return Reason(

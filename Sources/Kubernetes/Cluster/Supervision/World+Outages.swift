@@ -13,13 +13,13 @@ extension World {
       etcd.members.indices.filter { !etcd.members[$0].isRemoved }.map(Component.etcd)
       + ControlPlane.singletons + (hasCloud ? [.cloudControllerManager] : [])
     return (hasCluster ? plane : [])
-      + machineNames.flatMap(standingUnits).filter { names.contains($0.name) }.map(\.component)
+      + machineNames.flatMap(installedUnits).filter { names.contains($0.name) }.map(\.component)
   }
 
   /// Explains why a component does not work; nil if it works.
   package func outage(of component: Component) -> Reason? {
     if case .flanneld(let node) = component { return outage(of: .unit("flanneld", on: node)) }
-    let state: Wellbeing = state(of: component)
+    let state: ComponentState = state(of: component)
     if case .unit("flanneld", let node) = component,
       controlPlane?.flannels.contains(node) ?? (state == .running),
       let reason = missingFlannelDevice(on: node)
@@ -128,7 +128,9 @@ extension World {
         fix: Text("Install the package containerd.io there", "在该节点上安装 containerd.io 软件包"),
         evidence: [Evidence.on(node, "systemctl list-unit-files").lacking("containerd")])
     }
-    guard !faults.isAway(component), !containerdSettings(on: node).servesCRI else { return nil }
+    guard !faults.isDownOrHung(component), !containerdSettings(on: node).servesCRI else {
+      return nil
+    }
     let path: String = NodePaths.containerdConfig
     return Reason(
       .component(component), .invalid(.directive("disabled_plugins", file: path)),

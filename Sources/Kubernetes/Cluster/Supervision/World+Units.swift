@@ -37,7 +37,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   mutating func followRuntime(_ component: Component) {
     guard case .unit("containerd", let host) = component else { return }
     kubelets.setRuntime(
-      of: host, isDown: faults.isAway(component) || !containerdSettings(on: host).servesCRI,
+      of: host, isDown: faults.isDownOrHung(component) || !containerdSettings(on: host).servesCRI,
       delay: Milliseconds(faults.delay(of: component) / 1000))
   }
 
@@ -45,7 +45,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
 
   /// True for a service that runs inside the packet-level network: flanneld, kube-proxy, and those
   /// of a network lab.
-  func isOfNetwork(_ name: String, on host: String) -> Bool {
+  func isNetworkUnit(_ name: String, on host: String) -> Bool {
     if name == UnitStatus.laboratoryProgram, isLaboratoryPod(host) { return true }
     guard let fabric = network?.fabric, let machine = fabric.machine(named: host) else {
       return kubelets[host] != nil && ["flanneld", "kube-proxy"].contains(name)
@@ -81,7 +81,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
 
   mutating func inflict(_ fault: ComponentFault, onNetworkUnit name: String, of host: String) {
     if isLaboratoryPod(host) { return inflict(fault, onLaboratoryPod: host) }
-    materialiseNetwork()
+    materializeNetwork()
     guard let machine = network?.fabric.machine(named: host) else { return }
     let process = network?.fabric.process(named: name, on: machine)
     switch fault {
@@ -108,7 +108,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   }
 
   /// The current state of a unit, container, process or control plane component.
-  package func state(of component: Component) -> Wellbeing {
+  package func state(of component: Component) -> ComponentState {
     UnitStatus.state(of: component, self)
   }
 
@@ -122,7 +122,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     KubeletStartup.fault(on: host, self)
   }
 
-  func standingUnits(of host: String) -> [MachineUnit] {
+  func installedUnits(of host: String) -> [MachineUnit] {
     UnitTable.units(of: host, self)
   }
 
@@ -206,7 +206,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   }
 
   private mutating func setKubeletPorts(on node: String, open isOpen: Bool) {
-    for unit in standingUnits(of: node) where unit.component == .kubelet(node) {
+    for unit in installedUnits(of: node) where unit.component == .kubelet(node) {
       setPorts(of: unit, on: node, open: isOpen)
     }
   }

@@ -27,11 +27,11 @@ extension System {
   /// Waits until a file, or one below a folder, is written to (inotify(7)).
   package mutating func awaitChange(of path: String) throws(Halt) {
     var path: String = absolute(path)
-    var location: FileLocation? = spot(of: path)
+    var location: FileLocation? = fileLocation(of: path)
     // If its folder does not exist yet, the first missing folder is watched instead.
     while location == nil, let slash = path.lastIndex(of: "/"), slash != path.startIndex {
       path = String(path[..<slash])
-      location = spot(of: path)
+      location = fileLocation(of: path)
     }
     _ = try perform(.fileChange(location))
   }

@@ -91,21 +91,22 @@ extension World: MonitoringEnvironment {
   /// Registers a metrics-server that has started. The first one scrapes immediately, and later ones
   /// share its schedule.
   mutating func beginMetering(at place: ProcessContext.Place, cause: EventID?) {
-    guard meter == nil else {
-      meter?.places.removeAll { $0 == place }
-      meter?.places.append(place)
+    guard metricsServerState == nil else {
+      metricsServerState?.places.removeAll { $0 == place }
+      metricsServerState?.places.append(place)
       return
     }
-    meter = MetricsServerState(places: [place], last: now, revision: api.store.revision)
+    metricsServerState = MetricsServerState(
+      places: [place], last: now, revision: api.store.revision)
     schedule(.wake(.metricsServer, .measure), cause: cause, background: true)
   }
 
   /// Runs metrics-server's periodic scrape of all kubelets.
   mutating func measure(cause: EventID) {
-    guard var state = meter else { return }
+    guard var state = metricsServerState else { return }
     state.places.removeAll { !(runtime.servers[$0]?.first?.server is MetricsServer) }
-    if state.places.isEmpty { return meter = nil }
-    meter = state
+    if state.places.isEmpty { return metricsServerState = nil }
+    metricsServerState = state
     schedule(
       .wake(.metricsServer, .measure), afterMicroseconds: MetricsScraper.resolution, cause: cause,
       background: true)
@@ -113,9 +114,10 @@ extension World: MonitoringEnvironment {
     if state.places.isEmpty { return }
     let span = max(1, now.microseconds - state.last.microseconds)
     let writes = api.store.revision - state.revision
-    meter = MetricsServerState(places: meter?.places ?? [], last: now, revision: api.store.revision)
+    metricsServerState = MetricsServerState(
+      places: metricsServerState?.places ?? [], last: now, revision: api.store.revision)
     let found = MetricsScraper.collect(from: state.places, span: span, writes: writes, &self)
-    api.take(found.nodes, found.pods)
+    api.setMetrics(found.nodes, found.pods)
   }
 
   // MARK: CPU time of servers
@@ -123,19 +125,19 @@ extension World: MonitoringEnvironment {
   /// Charges a server for the microseconds of CPU time that a response took.
   package mutating func note(work: Int64, at place: ProcessContext.Place) {
     // The cost of small requests matters only while metrics-server runs.
-    guard work > 0 || meter != nil else { return }
+    guard work > 0 || metricsServerState != nil else { return }
     // A paced request also counts for the requests that were skipped; slow requests limit their own rate.
     let baseCost = 150 * toolPace.weight
     let limit = ResourceUsage.processorLimit(of: place, self)
-    runtime.cpuShares[place, default: CPUQuota()].compute(
+    runtime.cpuQuotas[place, default: CPUQuota()].compute(
       work + baseCost, at: now.microseconds, limit: limit)
   }
 
   /// The delay of a server's next response in microseconds, from its CPU backlog and any `slow`
   /// fault.
-  func wait(for place: ProcessContext.Place) -> Int64 {
+  func responseDelay(for place: ProcessContext.Place) -> Int64 {
     let delay = faults.impairsAny ? faults.delay(of: .container(place)) : 0
-    guard !runtime.cpuShares.isEmpty, let share = runtime.cpuShares[place] else { return delay }
+    guard !runtime.cpuQuotas.isEmpty, let share = runtime.cpuQuotas[place] else { return delay }
     return delay + max(0, share.busyUntil - now.microseconds)
   }
 }

@@ -218,8 +218,8 @@ extension World {
       NodeAddress("InternalIP", address), NodeAddress("Hostname", machine.name),
     ]
     node.status.daemonEndpoints = ["kubeletEndpoint": ["Port": 10250]]
-    for condition in NodeCondition.wellBeing {
-      node.status.conditions.note(condition, at: Time(now))
+    for condition in NodeCondition.healthyConditions {
+      node.status.conditions.setCondition(condition, at: Time(now))
     }
     node.status.nodeInfo = nodeInfo(of: machine)
     return node

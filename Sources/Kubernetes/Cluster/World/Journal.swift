@@ -42,7 +42,7 @@ package struct Journal: Sendable {
   /// The number of the first entry of `older`.
   private var firstNumber = 0
   /// The entry number of each event, indexed by event ID; -1 until the event is handled.
-  private var places = PagedArray<Int32>()
+  private var entryNumbers = PagedArray<Int32>()
   /// The ID of each event's cause, indexed by event ID; 0 if it has none or is not yet handled.
   private var causes = PagedArray<UInt32>()
 
@@ -68,11 +68,11 @@ package struct Journal: Sendable {
     }
     isDuringEvent = false
     let id = Int(entry.id.number)
-    while places.count <= id {
-      places.append(-1)
+    while entryNumbers.count <= id {
+      entryNumbers.append(-1)
       causes.append(0)
     }
-    places[id] = Int32(count)
+    entryNumbers[id] = Int32(count)
     if let cause = entry.cause { causes[id] = UInt32(cause.number) }
     newer.append(consume entry)
   }
@@ -92,8 +92,8 @@ package struct Journal: Sendable {
 
   /// The index of an event in the order in which events happened.
   package func number(of id: EventID) -> Int? {
-    guard id.number < UInt64(places.count) else { return nil }
-    let entryNumber = places[Int(id.number)]
+    guard id.number < UInt64(entryNumbers.count) else { return nil }
+    let entryNumber = entryNumbers[Int(id.number)]
     return entryNumber < 0 ? nil : Int(entryNumber)
   }
 

@@ -35,17 +35,18 @@ package struct Load: Sendable {
 package struct LoadTarget: Sendable {
   let url: String
   /// The argument of curl's `--resolve`: `HOST:PORT:ADDRESS`.
-  let place: String
+  let resolveArgument: String
 
   package init(_ url: String, host: String, port: UInt16, address: String) {
     self.url = url
-    place = "\(host):\(port):\(address)"
+    resolveArgument = "\(host):\(port):\(address)"
   }
 
   /// The curl command that requests it and prints only the HTTP status.
   var command: [String] {
     [
-      "curl", "-s", "-k", "-o", "/dev/null", "-m", "3", "-w", "%{http_code}", "--resolve", place,
+      "curl", "-s", "-k", "-o", "/dev/null", "-m", "3", "-w", "%{http_code}", "--resolve",
+      resolveArgument,
       url,
     ]
   }

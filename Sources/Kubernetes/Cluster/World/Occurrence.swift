@@ -37,7 +37,7 @@ extension World: OccurrenceRecorder {
     guard case .container(let node, let uid, let name) = place else { return }
     let endsAPI: Bool =
       hasEnded && controlPlane?.nodes == [node] && ["kube-apiserver", "etcd"].contains(name)
-    guard endsAPI || faults.isAway(.apiServer) || !etcd.hasQuorum || isCutOff(.kubelet(node)),
+    guard endsAPI || faults.isDownOrHung(.apiServer) || !etcd.hasQuorum || isCutOff(.kubelet(node)),
       let worker = kubelets[node]?.worker(uid), let container = worker[container: name]
     else { return }
     let code: Int32? =

@@ -31,7 +31,7 @@ extension World {
   /// Ends the commands that print a watch, because the API server has exited. Commands that wait
   /// for a condition keep waiting.
   mutating func endWatchStreams(cause: EventID?) {
-    for pid in guests {
+    for pid in activeProcessIDs {
       guard case .nextEvent(_, _, .changes)? = processes[pid].tape.pending else { continue }
       closeWatches(of: pid)
       processes[pid].tape.resolve(.timeout)

@@ -51,7 +51,7 @@ extension World: ControlPlaneEnvironment {
     StaticPodManifests.fileChanged(change, cause: cause, &self)
   }
 
-  mutating func movesManifest(of component: Component, away isAway: Bool) -> Bool {
+  mutating func moveManifest(of component: Component, away isAway: Bool) -> Bool {
     StaticPodManifests.moveManifest(of: component, away: isAway, &self)
   }
 
@@ -100,8 +100,8 @@ extension World: ControlPlaneEnvironment {
     ControlPlaneLifecycle.awaitStore(at: place, &self)
   }
 
-  mutating func chooseWorkers(cause: EventID?) {
-    ControlPlaneFailover.chooseWorkers(cause: cause, &self)
+  mutating func chooseActiveInstances(cause: EventID?) {
+    ControlPlaneFailover.chooseActiveInstances(cause: cause, &self)
   }
 
   mutating func isolate(_ nodes: [String]) { ControlPlaneFailover.isolate(nodes, &self) }
@@ -194,7 +194,7 @@ extension World: ControlPlaneEnvironment {
 
   private mutating func log(_ text: String, of component: Component) {
     guard let plane = controlPlane, let part = plane.runningPart(component) else { return }
-    log([ServerHost.LogPiece(text: text, isError: true)], at: plane.place(of: part))
+    log([ServerHost.LogEntry(text: text, isError: true)], at: plane.place(of: part))
   }
 
   // MARK: Node agents
@@ -205,7 +205,7 @@ extension World: ControlPlaneEnvironment {
     let container = systemContainer(running: "flanneld", on: node)
     let isUp = container != nil
     guard isUp != controlPlane?.flannels.contains(node) else { return }
-    if let container, !startsAgent("flanneld", in: container, on: node, cause: cause) { return }
+    if let container, !startAgent("flanneld", in: container, on: node, cause: cause) { return }
     if isUp {
       controlPlane?.flannels.append(node)
       announceFlannel(on: node, cause: cause)
@@ -222,8 +222,8 @@ extension World: ControlPlaneEnvironment {
     let container = systemContainer(running: "kube-proxy", on: node)
     let isUp = container != nil
     guard isUp != controlPlane?.proxies.contains(node) else { return }
-    if let container, !startsAgent("kube-proxy", in: container, on: node, cause: cause) { return }
-    if !isUp { materialiseNetwork() }
+    if let container, !startAgent("kube-proxy", in: container, on: node, cause: cause) { return }
+    if !isUp { materializeNetwork() }
     if isUp {
       controlPlane?.proxies.append(node)
     } else {

@@ -86,7 +86,7 @@ extension World {
 
   /// True if an address is a Service's cluster IP. No interface has such an address, so it is
   /// unreachable from outside the cluster.
-  package func isOfServices(_ address: String) -> Bool {
+  package func isClusterIP(_ address: String) -> Bool {
     api.store.tables[Catalog.services].records.contains {
       ($0 as? Object<Service>)?.spec.clusterIP == address
     }

@@ -6,7 +6,7 @@ import Simulation
 // show whether the command changed anything.
 extension World {
   /// Drops all pending events, so that only later input and its consequences happen.
-  package mutating func standStill() {
+  package mutating func dropPendingEvents() {
     queue.removeAll()
     discardForecast()
   }
@@ -14,8 +14,8 @@ extension World {
   /// Replaces the network with a state from another run, such as one hop of a packet trace, and
   /// drops all pending events.
   package mutating func show(_ fabric: Fabric, at instant: Instant) {
-    materialiseNetwork()
-    standStill()
+    materializeNetwork()
+    dropPendingEvents()
     queue.advance(to: max(now, instant))
     network?.fabric = fabric
   }
@@ -61,10 +61,10 @@ extension World {
   }
 
   /// The shell session of a machine or container where lines can be typed.
-  package func memory(at place: ProcessContext.Place) -> ShellSession { session(at: place) }
+  package func shellSession(at place: ProcessContext.Place) -> ShellSession { session(at: place) }
 
   /// Stores the shell state of a place, as a line that changed nothing else would.
-  package mutating func remember(_ session: ShellSession, at place: ProcessContext.Place) {
+  package mutating func setShellSession(_ session: ShellSession, at place: ProcessContext.Place) {
     sessions[place] = session
   }
 }
@@ -73,10 +73,10 @@ extension World {
 extension World {
   /// Follows a chain of processes that each wait for another's exit, as `fg` does for its job, and
   /// returns the last one. Returns `pid` if it waits for no process.
-  package func worker(of pid: Int) -> Int {
+  package func awaitedProcess(of pid: Int) -> Int {
     guard case .end(let other)? = processes[pid].tape.pending, processes.indices.contains(other)
     else { return pid }
-    return worker(of: other)
+    return awaitedProcess(of: other)
   }
 
   /// True when a container's program will soon resume or exit by itself, which can happen even in a settled world.

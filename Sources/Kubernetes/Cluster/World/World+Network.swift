@@ -6,7 +6,7 @@ import Simulation
 // and its tools, such as curl and ping, run on behalf of processes.
 extension World {
   mutating func handle(_ signal: FabricSignal, cause: EventID) {
-    tellOfServices()
+    syncChangedServices()
     change(cause: cause) { fabric, now, out in fabric.handle(signal, at: now, out: &out) }
     switch signal {
     case .run(let id): deliverOutput(of: id.number, cause: cause)
@@ -51,7 +51,7 @@ extension World {
 
   /// Starts a new recording of frames, or stops recording.
   package mutating func observeFrames(_ isObserved: Bool) {
-    if isObserved { materialiseNetwork() }
+    if isObserved { materializeNetwork() }
     if isObserved { network?.frames = PagedArray() }
     network?.drops = []
     network?.relays = []
@@ -106,7 +106,7 @@ extension World {
     processes[pid].tool = number
     beginRequest(of: number, from: place, by: pid, for: nil)
     // Starting and ending a process costs about 1.5 ms of CPU time.
-    if meter != nil, case .container = place { note(work: 1_500, at: place) }
+    if metricsServerState != nil, case .container = place { note(work: 1_500, at: place) }
     resolve(pid, .number(number), cause: cause)
   }
 
@@ -118,7 +118,7 @@ extension World {
     if let machine = place.machineOfNamespace {
       return prepareNamedNamespace(at: place, on: machine, for: arguments, cause: cause)
     }
-    materialiseNetwork()
+    materializeNetwork()
     if place == .workstation, !kubelets.names.isEmpty {
       joinLAN(Place.workstationName, cause: cause)
     }
@@ -204,9 +204,9 @@ extension World {
       while processes[pid].tool == number, let next = queue.nextInstant, next <= latest { step() }
     }
     guard processes[pid].isRunning else { return }
-    if !processes[pid].isConversing { return kill(pid, cause: nil) }
+    if !processes[pid].isInteractiveShell { return kill(pid, cause: nil) }
     if processes[pid].poll != nil { return cancelLine(of: pid, cause: cause) }
-    if processes[pid].inputPrompt == nil { breakOff(pid, cause: cause) }
+    if processes[pid].inputPrompt == nil { interruptCommand(pid, cause: cause) }
   }
 
   // MARK: Generated requests
@@ -250,7 +250,7 @@ extension World {
   /// Injects or repairs a network fault. Returns false if it names an unknown machine.
   @discardableResult
   package mutating func apply(_ fault: MachineFault) -> Bool {
-    materialiseNetwork()
+    materializeNetwork()
     // A machine that only has Docker joins the network on first use.
     for host in fault.machines where docker.engines.contains(where: { $0.host == host }) {
       _ = DockerNetworking.ensureMachine(of: host, cause: nil, &self)

@@ -10,7 +10,7 @@ import Wire
 extension World: ProbeEnvironment {
 
   /// Starts the network probe that a kubelet's timer is for. Returns false for any other timer.
-  mutating func startsProbe(_ wake: TimerReason, on node: String, cause: EventID) -> Bool {
+  mutating func startProbe(_ wake: TimerReason, on node: String, cause: EventID) -> Bool {
     Prober.start(wake, on: node, cause: cause, &self)
   }
 

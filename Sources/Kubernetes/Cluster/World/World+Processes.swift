@@ -25,7 +25,7 @@ extension World {
   ) -> Int {
     var process = process
     process.id = processes.count
-    if process.isOfSpec { process.line = expandedLine(of: process) }
+    if process.isFromPodSpec { process.line = expandedLine(of: process) }
     process.session = session
     process.startedAt = now
     processes.append(process)
@@ -57,7 +57,7 @@ extension World {
   mutating func run(_ pid: Int, cause: EventID, endsEvent: Bool = false) {
     guard processes[pid].isRunning else { return }
     guard !processes[pid].isFrozen else {
-      processes[pid].isHeld = true
+      processes[pid].hasDeferredResume = true
       return
     }
     guard let result = result(ofResuming: pid, cause: cause, endsEvent: endsEvent) else { return }
@@ -73,15 +73,15 @@ extension World {
     processes[pid].effort += run.effort
     effort += run.chargedEffort
     processes[pid].isTrapping = run.isTrapping
-    processes[pid].isConversing = run.isConversing
+    processes[pid].isInteractiveShell = run.isInteractiveShell
     processes[pid].place = run.place
     processes[pid].running = run.running
     keepFailures(of: run, by: pid)
     updatePoll(of: pid, in: run.pollingLoop)
     if processes[pid].role == .container, run.place != processes[pid].context.place,
-      !visitors.contains(pid)
+      !visitingProcessIDs.contains(pid)
     {
-      visitors.append(pid)
+      visitingProcessIDs.append(pid)
     }
     if run.hasBegunCommand { processes[pid].commandStartedAt = now }
     if let lost = processes[pid].lostPlace, !processes[pid].isInside(lost) {
@@ -97,7 +97,7 @@ extension World {
     for change in run.writes {
       files.make(change)
       sideEffectCount += 1
-      if !fileWatchers.isEmpty { tellWatchers(of: change, cause: cause) }
+      if !fileWatchers.isEmpty { notifyFileWatchers(of: change, cause: cause) }
       noteManifest(change, cause: cause)
     }
     for place in run.writtenPlaces { checkStorage(at: place, cause: cause) }
@@ -118,7 +118,7 @@ extension World {
       setDeadline(run.deadline, of: pid, cause: cause)
       wait(pid, cause: cause)
     }
-    if !attachments.isEmpty, processes[pid].isRunning { tellAttached(to: pid, cause: cause) }
+    if !attachments.isEmpty, processes[pid].isRunning { notifyAttached(to: pid, cause: cause) }
   }
 
   /// Appends output to the log of the process's container, or else to the process's own output.
@@ -175,15 +175,15 @@ extension World {
       sideEffectCount += 1
       resolve(pid, .flag(signal(other, name, cause: cause)), cause: cause)
     case .startTool(let arguments, let input, let place, let account)?:
-      if isLogged(processes[pid]), !processes[pid].hadItsTurn {
+      if isLogged(processes[pid]), !processes[pid].hasWaitedForStartLimit {
         let startDelay = toolPace.delay(at: now)
-        processes[pid].hadItsTurn = startDelay > 0
+        processes[pid].hasWaitedForStartLimit = startDelay > 0
         if startDelay > 0 {
           schedule(.resume(pid), afterMicroseconds: startDelay, cause: cause, background: true)
           return
         }
       }
-      processes[pid].hadItsTurn = false
+      processes[pid].hasWaitedForStartLimit = false
       startTool(arguments, input, at: place, as: account, for: pid, cause: cause)
     case .use(let memory, let cpu)?: use(memory, cpu, pid, cause: cause)
     case .unit(let name, let host, let isRunning)?:
@@ -219,7 +219,7 @@ extension World {
       if role != .typed, role != .container { resolve(pid, .input(nil), cause: cause) }
     case .attach(let other, _, _)?:
       if !attachments.contains(where: { $0 == (pid, other) }) { attachments.append((pid, other)) }
-      if let update = attachedNews(of: pid) { resolve(pid, .attached(update), cause: cause) }
+      if let update = attachUpdate(of: pid) { resolve(pid, .attached(update), cause: cause) }
     case .feed(let other, let text)?:
       sideEffectCount += 1
       resolve(pid, .flag(supply(input: text, to: other, cause: cause)), cause: cause)
@@ -252,9 +252,9 @@ extension World {
   }
 
   /// The path of a file on the real disk that a running process, such as a job, waits for.
-  package var fileWantedBehind: String? {
-    for pid in guests.prefix(100) where processes[pid].tape.pending?.isExternal == true {
-      if let path = processes[pid].wantedFile { return path }
+  package var awaitedDiskFile: String? {
+    for pid in activeProcessIDs.prefix(100) where processes[pid].tape.pending?.isExternal == true {
+      if let path = processes[pid].awaitedFile { return path }
     }
     return nil
   }
@@ -265,7 +265,7 @@ extension World {
   ) {
     let file: SyscallResult = deferred.map { .deferredFile($0) } ?? .file(text, problem: problem)
     if let text, WorkstationFiles.formerDiskFiles.contains(path) { place(file: path, text) }
-    for pid in guests where processes[pid].wantedFile == path {
+    for pid in activeProcessIDs where processes[pid].awaitedFile == path {
       guard processes[pid].receive(file: file) else { continue }
       schedule(.resume(pid), cause: processes[pid].startedBy)
     }
@@ -273,7 +273,7 @@ extension World {
 
   /// Delivers the text from the learner's editor to the process that waits for it.
   package mutating func supply(edited text: String?, problem: String, to pid: Int) {
-    guard let process = process(pid), process.isRunning, process.wantedEdit != nil else { return }
+    guard let process = process(pid), process.isRunning, process.awaitedEdit != nil else { return }
     processes[pid].tape.resolve(.edited(text, problem: problem))
     schedule(.resume(pid), cause: process.startedBy)
   }

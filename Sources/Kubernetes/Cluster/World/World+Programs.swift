@@ -2,24 +2,24 @@ import Simulation
 import Store
 
 // Queries and signals for running processes. `processes` grows throughout a session, so these
-// functions search only `guests` and the containers' main processes.
+// functions search only `activeProcessIDs` and the containers' main processes.
 extension World: ProcessLifecycleEnvironment {
   /// The IDs of the running processes that were started at a place.
   func programs(of place: ProcessContext.Place) -> [Int] {
-    withMain(of: place, guests.filter { processes[$0].context.place == place })
+    withMain(of: place, activeProcessIDs.filter { processes[$0].context.place == place })
   }
 
   /// The IDs of the processes whose current command runs at a place. A `kubectl exec` counts for
   /// the container that it entered.
   package func programs(at place: ProcessContext.Place) -> [Int] {
-    withMain(of: place, guests.filter { processes[$0].place == place })
+    withMain(of: place, activeProcessIDs.filter { processes[$0].place == place })
   }
 
   /// The IDs of the processes that were started at a place or run any command there.
   func everyProgram(of place: ProcessContext.Place) -> [Int] {
     withMain(
       of: place,
-      guests.filter { pid in
+      activeProcessIDs.filter { pid in
         processes[pid].context.place == place
           || processes[pid].running.contains { $0.place == place }
       })
@@ -31,11 +31,11 @@ extension World: ProcessLifecycleEnvironment {
   }
 
   mutating func noteStart(of pid: Int) {
-    if processes[pid].role != .container { guests.append(pid) }
+    if processes[pid].role != .container { activeProcessIDs.append(pid) }
   }
 
   /// False once the limit on concurrent processes is reached.
-  var canFork: Bool { guests.count < 1_000 }
+  var canFork: Bool { activeProcessIDs.count < 1_000 }
 
   // MARK: Exits and signals
 
@@ -104,7 +104,7 @@ extension World: ProcessLifecycleEnvironment {
 
   /// The most recently started typed command that waits for a line of input.
   package var reader: Int? {
-    guests.last { processes[$0].role == .typed && processes[$0].inputPrompt != nil }
+    activeProcessIDs.last { processes[$0].role == .typed && processes[$0].inputPrompt != nil }
   }
 
   /// True when a program only waits for a watch's next event or for another program's output. Waiting for a container's
@@ -114,12 +114,12 @@ extension World: ProcessLifecycleEnvironment {
   }
 
   /// The update that an attached process waits for; nil if there is none yet.
-  func attachedNews(of pid: Int) -> AttachedNews? {
-    ProcessAttachments.attachedNews(of: pid, self)
+  func attachUpdate(of pid: Int) -> AttachUpdate? {
+    ProcessAttachments.attachUpdate(of: pid, self)
   }
 
   /// Sends the new output or the exit of `other` to the processes that are attached to it.
-  mutating func tellAttached(to other: Int, cause: EventID?) {
+  mutating func notifyAttached(to other: Int, cause: EventID?) {
     ProcessAttachments.notify(attachedTo: other, cause: cause, &self)
   }
 }

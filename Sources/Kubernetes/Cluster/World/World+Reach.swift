@@ -31,7 +31,7 @@ extension World {
   /// Drops a request from a client that is cut off. The client gets an error after `arpTime`.
   mutating func lose(_ request: Request, _ ticket: Ticket, cause: EventID) {
     let failure = Response(.failure(.unreachable(controlPlaneAddress)))
-    let isProgram = request.client.isProgramOfCluster
+    let isProgram = request.client.isClusterComponent
     schedule(
       .response(failure, request.client, ticket), afterMicroseconds: Self.arpTime, cause: cause,
       background: isProgram)
@@ -93,7 +93,7 @@ extension World {
     let before = faults.cutOff
     faults.cutOff = cut
     network?.areBalancersStale = true
-    tellOfServices()
+    syncChangedServices()
     for name in kubelets.names where cut.contains(name) != before.contains(name) {
       network?.change { fabric in
         if let machine = fabric.machine(named: name) {

@@ -28,7 +28,7 @@ extension World {
 
   /// Starts or stops a node's kube-proxy.
   mutating func runProxy(_ isUp: Bool, on host: String) {
-    tellOfServices()
+    syncChangedServices()
     record(.proxy(host: host, isRunning: isUp))
     change(cause: nil) { fabric, now, out in
       guard let machine = fabric.machine(named: host) else { return }
@@ -44,7 +44,7 @@ extension World {
 
   /// Passes the changed Services on to kube-proxy, CoreDNS and the cloud's load balancers. Changes
   /// are collected until a packet or a command needs them.
-  mutating func tellOfServices() {
+  mutating func syncChangedServices() {
     defer { if network?.areBalancersStale == true { updateBalancers() } }
     guard network?.changedServices.isEmpty == false,
       let changed = network?.syncServices(from: api.store)

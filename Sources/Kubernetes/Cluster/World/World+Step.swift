@@ -29,7 +29,7 @@ extension World {
   private static let costOfFrame = 10
 
   private mutating func handle(_ event: Event<EventPayload>, _ effects: inout Effects) {
-    if faults.holdsAny, isHeld(event.signal) { return }
+    if faults.holdsAny, queueIfHung(event.signal) { return }
     switch event.signal.body {
     case .request(let request, let ticket):
       serve(request, ticket, event)
@@ -51,7 +51,7 @@ extension World {
         fabric.within(now, &out) { $0.reply((bytes, closes), to: request, session: session) }
       }
     case .dockerRequest(let request, let host, let pid):
-      carryOut(request, on: host, for: pid, cause: event.id)
+      handleDockerRequest(request, on: host, for: pid, cause: event.id)
     case .docker(let wake, let host): wakeDocker(wake, on: host, cause: event.id)
     }
   }
@@ -66,7 +66,7 @@ extension World {
     let response: Response
     if faults.isDown(.apiServer) {
       response = Response(.failure(.connectionRefused))
-    } else if holdsBack(request, ticket, event) {
+    } else if queueIfUnavailable(request, ticket, event) {
       return
     } else {
       let historyIndex = api.store.history.endIndex
@@ -77,7 +77,7 @@ extension World {
         let answer: Response = api.handle(request, at: now, cause: event.id)
         response = api.release.adjusted(answer, to: request)
       }
-      if !request.client.isProgramOfCluster {
+      if !request.client.isClusterComponent {
         reportLimitations(of: request, changesFrom: historyIndex)
       }
       if network != nil {
@@ -97,11 +97,11 @@ extension World {
     }
     // client-go's event broadcaster ignores every response but a failure, and the simulated
     // components ignore failures too.
-    if request.kind == Catalog.events, ticket.number == 0, request.client.isProgramOfCluster {
+    if request.kind == Catalog.events, ticket.number == 0, request.client.isClusterComponent {
       return
     }
     schedule(
-      .response(response, request.client, ticket), afterMicroseconds: answerTime(for: request),
+      .response(response, request.client, ticket), afterMicroseconds: responseTime(for: request),
       cause: event.id, background: background)
   }
 
@@ -113,25 +113,25 @@ extension World {
       let watches = api.watches.interested(in: change)
       // Iterate by index: most events end here, and copying a watch costs more than checking it.
       for watchIndex in watches.all.indices {
-        tell(watches.all[watchIndex], change, cause, background)
+        sendWatchEvent(watches.all[watchIndex], change, cause, background)
       }
       for watchIndex in watches.after.indices {
-        tell(watches.after[watchIndex], change, cause, background)
+        sendWatchEvent(watches.after[watchIndex], change, cause, background)
       }
       for watchIndex in watches.before.indices {
-        tell(watches.before[watchIndex], change, cause, background)
+        sendWatchEvent(watches.before[watchIndex], change, cause, background)
       }
       if change.kind == Catalog.claims || change.kind == Catalog.volumes
         || change.kind == Catalog.storageClasses
       {
-        tellProvisioners(of: change.record, cause: cause)
+        notifyProvisioners(of: change.record, cause: cause)
       }
       reportIngressLimitations(of: change)
     }
-    if !storeWatchers.isEmpty { tellStoreWatchers(cause: cause) }
+    if !storeWatchers.isEmpty { notifyStoreWatchers(cause: cause) }
   }
 
-  private mutating func tell(
+  private mutating func sendWatchEvent(
     _ watch: Watch, _ change: Change, _ cause: EventID, _ background: Bool
   ) {
     guard let watchEvent = watch.event(for: change, in: api.store) else { return }
@@ -192,7 +192,7 @@ extension World {
     if faults.hasEnded(component, since: effects.event) { return }
     if isCutOff(component) {
       // A component lists again, while a command's watch resumes where it stopped.
-      if component.isProgramOfCluster { return }
+      if component.isClusterComponent { return }
       return faults.undelivered.append((component, .watchEvent(watchEvent, component)))
     }
     effects.sender = component
@@ -214,15 +214,15 @@ extension World {
   {
     effects.sender = component
     if case .restart = wake { return restart(component, cause: effects.event) }
-    if faults.hasEnded(component, since: effects.event), !wake.isOfRuntime { return }
-    if case .start = wake { enrol(component, effects.event) }
+    if faults.hasEnded(component, since: effects.event), !wake.firesWithoutComponent { return }
+    if case .start = wake { prepareElection(component, effects.event) }
     switch component {
     case .apiServer: return serverWakes(wake, cause: effects.event)
     case .etcd: return electLeader(cause: effects.event)
     case .container(let place) where wake == .initialized:
       return finishInitialization(at: place, cause: effects.event)
     case .container(let place) where wake == .alarm:
-      return ringAlarms(at: place, cause: effects.event)
+      return fireAlarms(at: place, cause: effects.event)
     case .standby, .unit, .container: return
     case .metricsServer: return measure(cause: effects.event)
     case .provisioner(let name): return provisionerWakes(wake, name, &effects)
@@ -232,11 +232,11 @@ extension World {
     case .cloudControllerManager: wakeCloudManager(wake, &effects)
     case .scheduler: scheduler.wake(wake, &effects)
     case .kubelet(let node):
-      if case .runtime(_, _, .probe) = wake, startsProbe(wake, on: node, cause: effects.event) {
+      if case .runtime(_, _, .probe) = wake, startProbe(wake, on: node, cause: effects.event) {
         return
       }
       if faults.isDown(component) {
-        kubelets.miss(wake, node: node, &effects)
+        kubelets.recordExitWhileDown(wake, node: node, &effects)
       } else {
         kubelets.wake(wake, node: node, registry, &effects)
       }

@@ -10,8 +10,8 @@ import Wire
 extension World {
   /// Builds the network for the current nodes and pods. If it already exists, only applies pending
   /// Service changes.
-  package mutating func materialiseNetwork() {
-    guard network == nil, !kubelets.names.isEmpty else { return tellOfServices() }
+  package mutating func materializeNetwork() {
+    guard network == nil, !kubelets.names.isEmpty else { return syncChangedServices() }
     var out = FabricOutput()
     var fabric = Fabric(seed: networkSeed)
     let names = kubelets.names
@@ -40,7 +40,7 @@ extension World {
     }
     installProxies()
     for name in names { openUnitPorts(on: name) }
-    tellOfServices()
+    syncChangedServices()
     for (signal, delay) in out.scheduled {
       schedule(
         .fabric(signal), afterMicroseconds: delay, cause: nil, background: signal.isDeadline)
@@ -136,7 +136,7 @@ extension World {
     var pods: [WiredPod] = []
     for worker in kubelet.workers.values {
       let uid = worker.pod.uid
-      let isOver = worker.pod.body.isTerminal || worker.isStopping && worker.isQuiet
+      let isOver = worker.pod.body.isTerminal || worker.isStopping && worker.hasNoLiveContainers
       guard worker.hasSandbox, !worker.address.isEmpty, !isOver else { continue }
       // The network identifies pods by name, and a reused name belongs to the newest pod.
       if let stored = self.pod(worker.pod.key), stored.uid != uid, stored.runtimeUID == stored.uid {

@@ -33,7 +33,7 @@ import Tree
 ///   volumes and resource usage, and the controllers that run in them
 /// - `Supervision`: systemd units, injected faults, reboots and the reasons for outages
 /// - `Files`, `Linux`, `Namespaces`: file systems, process tables and network namespaces
-/// - `Connections`, `HTTP`, `Internet`, `Names`, `CNI`: requests to servers, DNS and pod networking
+/// - `Connections`, `HTTP`, `Internet`, `AccountNames`, `CNI`: requests to servers, DNS and pod networking
 /// - `Limitations`: notes about features that are not simulated
 package struct World: Sendable {
   package internal(set) var queue = EventQueue<EventPayload>()
@@ -48,14 +48,14 @@ package struct World: Sendable {
   package internal(set) var processes = PagedArray<Process>()
   package var runtime = ContainerRuntime()
   /// The IDs of the running processes other than containers' main processes, in ascending order.
-  var guests: [Int] = []
+  var activeProcessIDs: [Int] = []
   /// Containers' main processes that have entered another container.
-  var visitors: [Int] = []
+  var visitingProcessIDs: [Int] = []
   /// The open ports that lead to the API server, such as those of `kubectl proxy`.
   var apiListeners: [BoundListener] = []
   /// Rate limits for starting background jobs and network tools.
-  var forkPace = StartPace.forks
-  var toolPace = StartPace.tools
+  var forkPace = StartRateLimiter.forks
+  var toolPace = StartRateLimiter.tools
   var speculation: Speculation = .idle
   /// The systemd journal of all machines.
   var unitLog = UnitLog()
@@ -77,7 +77,7 @@ package struct World: Sendable {
   var calico = PagedDictionary<String, CalicoNode>() { didSet { changeCount += 1 } }
   package var provisioners: [Provisioner] = []
   /// Nil while no metrics-server runs.
-  var meter: MetricsServerState?
+  var metricsServerState: MetricsServerState?
   /// The shell state that is kept between two lines, at the workstation and on each host.
   package var sessions = PagedDictionary<ProcessContext.Place, ShellSession>()
   package internal(set) var faults = Faults()

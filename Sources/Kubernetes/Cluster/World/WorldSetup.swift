@@ -29,7 +29,7 @@ package struct WorldSetup: Sendable {
   package var name = "default"
   package var seed: UInt64 = 1
   /// The release that the cluster was installed with. `use` changes it along with the images.
-  package var release: Release = .usual
+  package var release: Release = .defaultRelease
   package var nodes: [NodeSetup] = []
   package var podRange = "10.244.0.0/16"
   package var serviceRange = "10.96.0.0/12"

@@ -26,9 +26,9 @@ public enum Component: Hashable, Sendable {
   case process(Int)
 
   /// False only for a `process`, such as a kubectl command.
-  public var isProgramOfCluster: Bool { if case .process = self { false } else { true } }
+  public var isClusterComponent: Bool { if case .process = self { false } else { true } }
 
-  public var isOfControlPlane: Bool {
+  public var isControlPlane: Bool {
     switch self {
     case .apiServer, .controllerManager, .cloudControllerManager, .scheduler, .etcd, .standby: true
     default: false

@@ -63,7 +63,7 @@ public struct Reflectors: Sendable {
       watch(kind, from: list.resourceVersion, &effects)
       return true
     }
-    guard let failure = response.failure, failure.isSilence else {
+    guard let failure = response.failure, failure.isNoResponse else {
       failures[kind] = nil
       stale.remove(kind)
       unsynced.removeAll { $0 == kind }

@@ -59,7 +59,7 @@ public enum TimerReason: Hashable, Sendable {
 extension TimerReason {
   /// True if the timer fires even when its component is down: containers still exit without their
   /// kubelet.
-  public var isOfRuntime: Bool {
+  public var firesWithoutComponent: Bool {
     if case .runtime(_, _, .exited) = self { true } else { false }
   }
 }

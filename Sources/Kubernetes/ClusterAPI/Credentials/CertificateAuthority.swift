@@ -31,10 +31,10 @@ package struct CertificateAuthority: Sendable {
   /// starts. `known` is a precomputed Base64 signature to use if it is valid.
   package func certificate(serial: [UInt8], known: String = "") -> Certificate? {
     var body = CertificateBody(
-      name, key.open, serial: serial, from: Instant.epochUnixSeconds - 86_400, days: 3650)
+      name, key.publicKey, serial: serial, from: Instant.epochUnixSeconds - 86_400, days: 3650)
     body.extensions = extensions(
-      [("keyUsage", "critical,digitalSignature,keyEncipherment,keyCertSign")], of: key.open)
-    body.extensions += CertificateExtension.authority(key.open)
+      [("keyUsage", "critical,digitalSignature,keyEncipherment,keyCertSign")], of: key.publicKey)
+    body.extensions += CertificateExtension.authority(key.publicKey)
     return body.signed(by: name, key, known: known)
   }
 
@@ -63,6 +63,6 @@ package struct CertificateAuthority: Sendable {
   private func extensions(
     _ requested: [(name: String, value: String)], of publicKey: PublicKey
   ) -> [CertificateExtension] {
-    CertificateExtension.all(requested, key: publicKey, issuer: key.open)
+    CertificateExtension.all(requested, key: publicKey, issuer: key.publicKey)
   }
 }

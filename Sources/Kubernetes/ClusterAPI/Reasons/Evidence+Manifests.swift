@@ -15,7 +15,7 @@ extension Evidence {
   {
     let similar: Toleration? = spec.tolerations.first { $0.key.contains(taint.key) }
     let evidence: Evidence = kubectl(
-      "get \(record.resource.word) \(record.name) -o jsonpath='{..tolerations}'",
+      "get \(record.resource.cliName) \(record.name) -o jsonpath='{..tolerations}'",
       in: record.namespace, shows: similar?.key ?? "")
     return similar == nil ? evidence.lacking("\"key\":" + quoted(taint.key)) : evidence
   }

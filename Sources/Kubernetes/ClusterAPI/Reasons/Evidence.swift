@@ -34,19 +34,20 @@ public struct Evidence: Hashable, Sendable {
   }
 
   public static func describe(_ record: any Record, shows excerpt: String) -> Evidence {
-    kubectl("describe \(record.resource.word) \(record.name)", in: record.namespace, shows: excerpt)
+    kubectl(
+      "describe \(record.resource.cliName) \(record.name)", in: record.namespace, shows: excerpt)
   }
 
   public static func yaml(_ record: any Record, shows excerpt: String) -> Evidence {
     kubectl(
-      "get \(record.resource.word) \(record.name) -o yaml", in: record.namespace, shows: excerpt)
+      "get \(record.resource.cliName) \(record.name) -o yaml", in: record.namespace, shows: excerpt)
   }
 }
 
 extension Resource {
   /// The resource's name in suggested commands: the singular (`pod`), or a short name (`pvc`) if
   /// the singular is long.
-  public var word: String { singular.count > 14 ? shortNames.first ?? singular : singular }
+  public var cliName: String { singular.count > 14 ? shortNames.first ?? singular : singular }
 }
 
 extension Record {

@@ -87,7 +87,8 @@ extension Reason {
     let similar: String? =
       meant ?? Spelling.nearest(to: key.name, among: local)
       ?? local.first { $0.hasPrefix(key.name) || $0.hasSuffix(key.name) || key.name.hasPrefix($0) }
-    var listing = Evidence.kubectl("get " + resource.word, in: key.namespace, shows: similar ?? "")
+    var listing = Evidence.kubectl(
+      "get " + resource.cliName, in: key.namespace, shows: similar ?? "")
     // Cite the name's absence only if it is unlikely to occur elsewhere in the output, such as in
     // another column or in the message for an empty list.
     if similar == nil, key.name.count > 4,
@@ -100,7 +101,7 @@ extension Reason {
       end = Text(
         "which exists in namespace \(elsewhere), but not in \(key.namespace)",
         "但它位于命名空间 \(elsewhere)，而不在 \(key.namespace) 中")
-      listing = Evidence("kubectl get \(resource.word) -A", shows: elsewhere)
+      listing = Evidence("kubectl get \(resource.cliName) -A", shows: elsewhere)
     } else if let similar {
       end = Text(
         "which does not exist; the nearest name is \(similar)", "但它不存在；最接近的名称是 \(similar)")

@@ -37,7 +37,7 @@ extension Status {
     "Timeout: request did not complete within requested timeout - context deadline exceeded")
 
   /// True if the connection failed (code 0) or the request timed out.
-  public var isSilence: Bool { code == 0 || code == 504 }
+  public var isNoResponse: Bool { code == 0 || code == 504 }
 
   /// True when the same request can succeed later: the fault is in the connection or the server.
   public var isTransient: Bool { code == 0 || code >= 500 }

@@ -40,7 +40,7 @@ public struct Status: Error, Hashable, Sendable {
   }
 
   /// The error text to embed in another message.
-  public var words: String { transport.isEmpty ? message : transport }
+  public var errorText: String { transport.isEmpty ? message : transport }
 
   public init(_ code: Int, _ reason: String, _ message: String) {
     self.code = code
@@ -90,7 +90,7 @@ public struct Status: Error, Hashable, Sendable {
 
   public static func invalid(_ resource: Resource, _ name: String, _ errors: FieldErrors) -> Status
   {
-    let complaints = errors.complaints
+    let complaints = errors.entries
     let list =
       complaints.count == 1
       ? complaints[0].message : "[" + complaints.map(\.message).joined(separator: ", ") + "]"

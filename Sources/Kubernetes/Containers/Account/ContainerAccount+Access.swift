@@ -17,10 +17,10 @@ extension ContainerAccount {
       guard let volume else { return nil }
       return Reason(
         subject, .invalid(.mount(volume.point)),
-        says(
+        titled(
           Text("writes \(path), but \(volume.title) is full", "要写入 \(path)，但 \(volume.title) 已满")),
         fix: Text("Raise its size limit, or write less", "提高它的容量上限，或减少写入"),
-        evidence: mounting(volume.point))
+        evidence: mountEvidence(volume.point))
     case .denied, .notAllowed: break
     default: return nil
     }
@@ -29,14 +29,14 @@ extension ContainerAccount {
         subject,
         .denied(
           .file(path), by: isPod ? .field("securityContext.capabilities") : .flag("--cap-drop")),
-        says(
+        titled(
           Text(
             "runs as root with its capabilities dropped, so it may not change \(path)",
             "以 root 运行但去掉了 capabilities，因此无权修改 \(path)")),
         fix: Text(
           "Add back CHOWN, SETUID and SETGID, or use an image that needs no root",
           "加回 CHOWN、SETUID 和 SETGID，或换用不需要 root 的镜像"),
-        evidence: specification(isPod ? "drop:" : "CapDrop"))
+        evidence: specEvidence(isPod ? "drop:" : "CapDrop"))
     }
     let id: Int64 = user.user
     let rule: Reason.Rule = .denied(
@@ -44,7 +44,7 @@ extension ContainerAccount {
     if problem == .notAllowed {
       return Reason(
         subject, rule,
-        says(
+        titled(
           Text(
             "runs as user \(id), who may not change the owner or mode of \(path)",
             "以用户 \(id) 运行，无权修改 \(path) 的属主或权限")),
@@ -58,10 +58,10 @@ extension ContainerAccount {
       (try? lookup.search.view.find(blocking, lookup.search.disks, as: user)) == nil
     { blocking = FilePath.absolute("..", in: blocking) }
     guard let node = node(at: blocking),
-      !user.may(access, node) || node.isFolder && !user.may(.pass, node)
+      !user.may(access, node) || node.isFolder && !user.may(.execute, node)
     else { return nil }
     let mode = String(node.mode & 0o777, radix: 8)
-    var evidence: [Evidence] = inside(
+    var evidence: [Evidence] = execEvidence(
       ["stat", "-L", "-c", "user %u mode %a", blocking], reading: blocking,
       shows: "user \(node.user) mode")
     var remedy = Text("chown", " chown ")
@@ -78,7 +78,7 @@ extension ContainerAccount {
     }
     return Reason(
       subject, rule,
-      says(
+      titled(
         Text(
           "runs as user \(id), but \(blocking) belongs to user \(node.user) and has mode \(mode)",
           "以用户 \(id) 运行，但 \(blocking) 属于用户 \(node.user)，权限为 \(mode)")),
@@ -94,7 +94,7 @@ extension ContainerAccount {
       guard lookup.search.view.mounts.first?.isReadOnly == true else {
         return Reason(
           subject, .denied(.file(path)),
-          says(
+          titled(
             Text("writes \(path), which the runtime mounts read-only", "要写入 \(path)，但运行时以只读方式挂载了它")),
           fix: Text(
             "Write elsewhere; kernel settings need sysctls or a privileged container",
@@ -104,16 +104,16 @@ extension ContainerAccount {
       return Reason(
         subject,
         .denied(.file(path), by: isPod ? .field("securityContext." + field) : .flag(field)),
-        says(Text("writes \(path), but \(field) forbids that", "要写入 \(path)，但 \(field) 禁止写入")),
+        titled(Text("writes \(path), but \(field) forbids that", "要写入 \(path)，但 \(field) 禁止写入")),
         fix: Text(
           "Mount a writable volume (\(isPod ? "emptyDir" : "tmpfs")) at \(folder), or write elsewhere",
           "在 \(folder) 挂载可写的卷，或改写到别处"),
-        evidence: specification(isPod ? field + ": true" : "\"ReadonlyRootfs\": true"))
+        evidence: specEvidence(isPod ? field + ": true" : "\"ReadonlyRootfs\": true"))
     }
     let isAlwaysReadOnly: Bool = volume.kind == .generated
     return Reason(
       subject, .denied(.file(path), by: .mount(volume.point)),
-      says(
+      titled(
         Text(
           "writes \(path), but the volume at \(volume.point) is read-only\(isAlwaysReadOnly ? ", as one from \(volume.title) always is" : "")",
           "要写入 \(path)，但 \(volume.point) 上的卷是只读的\(isAlwaysReadOnly ? "，来自 \(volume.title) 的卷总是如此" : "")"
@@ -123,7 +123,7 @@ extension ContainerAccount {
           "Copy its files to an emptyDir first, or write elsewhere; instead of chmod, set defaultMode",
           "先把其中的文件复制到 emptyDir，或改写到别处；chmod 请改用 defaultMode")
         : Text("Make the mount writable, or write elsewhere", "把挂载改为可写，或改写到别处"),
-      evidence: mounting(volume.point))
+      evidence: mountEvidence(volume.point))
   }
 
   /// Explains a mount that puts a file over a directory, or a directory over a file.
@@ -137,11 +137,11 @@ extension ContainerAccount {
         isComposeService ? "docker compose up -d" : "docker start " + surroundings.name
       return Reason(
         subject, .stale(.mount(path)),
-        says(
+        titled(
           Text(
             "failed while the source of \(path) was a directory, and has not started since it became a file",
             "启动失败时 \(path) 的来源还是目录；来源改成文件之后，它还没有重新启动")),
-        fix: Text("Run " + command, "执行 " + command), evidence: mounting(path)
+        fix: Text("Run " + command, "执行 " + command), evidence: mountEvidence(path)
       ).fixed(by: command)
     }
     var problem: Text =
@@ -164,12 +164,12 @@ extension ContainerAccount {
         "写出准确的路径，删除占用该路径的目录，再重新启动")
     return Reason(
       subject, .invalid(.mount(path)),
-      says(problem),
+      titled(problem),
       fix: isFile
         ? Text("Add the file's name to the mount's target path", "在挂载的目标路径后加上文件名")
         : Text(
           "To mount one file, \(remedy.english); a source that does not exist becomes a directory",
           "要挂载单个文件，请\(remedy.chinese)；不存在的来源会被创建为目录"),
-      evidence: mounting(path))
+      evidence: mountEvidence(path))
   }
 }

@@ -21,13 +21,14 @@ extension ContainerAccount {
     case .mount(let path, .readOnly):
       return Reason(
         subject, .overridden(.mount(path), by: .mount("/run/secrets")),
-        says(
+        titled(
           Text(
             "has a read-only volume at /run/secrets, so \(path) cannot be mounted inside it",
             "在 /run/secrets 挂载了只读卷，因此无法在其中挂载 \(path)")),
         fix: Text(
           "Mount that volume elsewhere, or set automountServiceAccountToken: false",
-          "把该卷挂载到别处，或设置 automountServiceAccountToken: false"), evidence: mounting("/run/secrets"))
+          "把该卷挂载到别处，或设置 automountServiceAccountToken: false"),
+        evidence: mountEvidence("/run/secrets"))
     case .mount(let path, _): return misplacedMount(path)
     case .bind(let port): return conflict(on: port)
     case .request: return requestFailure
@@ -41,7 +42,7 @@ extension ContainerAccount {
       return misplacedConfiguration(file) ?? variableProblem(reportedBy: error)
         ?? Reason(
           subject, .invalid(content == nil ? .command : .file(file), value: message),
-          says(
+          titled(
             Text(
               "stops at an error in \(line.map { "line \($0) of " } ?? "")\(name.english): \(message)",
               "因\(name.chinese)\(line.map { "第 \($0) 行" } ?? "中")的错误而停止：\(message)")),
@@ -49,7 +50,7 @@ extension ContainerAccount {
           evidence: content == nil
             ? []
             : surroundings.volumes.holding(file)?.contents.map { [Evidence($0)] }
-              ?? inside(["cat", "-n", file], reading: file, shows: ""))
+              ?? execEvidence(["cat", "-n", file], reading: file, shows: ""))
     case .setting(let input, let text, let fix):
       let setting: Setting =
         switch input {
@@ -59,7 +60,7 @@ extension ContainerAccount {
         case .arguments: .command
         case .image: .image(surroundings.image)
         }
-      return Reason(subject, .invalid(setting), says(text), fix: fix)
+      return Reason(subject, .invalid(setting), titled(text), fix: fix)
     case .timeout: return nil
     }
   }
@@ -113,7 +114,7 @@ extension ContainerAccount {
     guard let seconds = restartDelay else {
       return Reason(
         subject, .stale(.command),
-        says(
+        titled(
           Text(
             "has ended, and nothing restarts it, but \(change.english)",
             "已经结束且不会自动重启，但 \(change.chinese)")), severity: .waiting,
@@ -152,7 +153,7 @@ extension ContainerAccount {
 
   /// True if the path is on a volume, so that a change to it survives a restart.
   private func outlastsRestart(_ path: String) -> Bool {
-    surroundings.volumes.holding(FilePath.absolute(path, in: lookup.search.folder)) != nil
+    surroundings.volumes.holding(FilePath.absolute(path, in: lookup.search.workingDirectory)) != nil
   }
 
   private var requestFailure: Reason? {
@@ -163,14 +164,14 @@ extension ContainerAccount {
     }?.key
     let early: Reason = Reason(
       subject, .unavailable(.address(host)),
-      says(
+      titled(
         Text("ran before \(host) was ready, and nothing restarts it", "在 \(host) 就绪之前就运行了，而且不会自动重启")
       ),
       fix: Text("Start it again, and make it retry or wait for \(host)", "重新启动它，并让它重试或等待 \(host)"))
     if request.isRepaired, age == nil, restartDelay == nil, isPod { return early }
     return Reason(
       subject, .symptom,
-      says(
+      titled(
         Text(
           "fails on its request to \(host)\(holder.map { ", the host in " + $0 } ?? "")",
           "对 \(host)\(holder.map { "（来自 \($0)）" } ?? " ")的请求失败"))
@@ -205,7 +206,7 @@ extension ContainerAccount {
         "has only a server block in \(file), but the main file needs events and http around it",
         "的 \(file) 中只有 server 块，但主配置文件还需要 events 和外层的 http 块")
     return Reason(
-      subject, .mismatch(.file(file), wanted: file, found: correctPath), says(problem),
+      subject, .mismatch(.file(file), wanted: file, found: correctPath), titled(problem),
       fix: Text("Copy or mount it to \(correctPath) instead", "改为把它复制或挂载到 \(correctPath)"),
       evidence: listing(of: file))
   }
@@ -215,7 +216,7 @@ extension ContainerAccount {
     guard let name = peers.first(where: { $0.port == port })?.name else {
       return Reason(
         subject, .taken(.port(Int(port))),
-        says(
+        titled(
           Text(
             "starts a server on port \(port), on which another of its processes already listens",
             "要在端口 \(port) 上启动服务，但它的另一个进程已在监听该端口")),
@@ -224,7 +225,7 @@ extension ContainerAccount {
     }
     return Reason(
       subject, .taken(.port(Int(port)), by: .object(kind: "container", name: name)),
-      says(
+      titled(
         Text(
           "shares its network with container \(name), which already listens on port \(port)",
           "与容器 \(name) 共用网络，而后者已在监听端口 \(port)")),
@@ -235,7 +236,7 @@ extension ContainerAccount {
 
   private func missingModule(_ name: String, isPython: Bool) -> Reason {
     let path: String = FilePath.absolute(
-      isPython ? name + ".py" : "node_modules", in: lookup.search.folder)
+      isPython ? name + ".py" : "node_modules", in: lookup.search.workingDirectory)
     if var hidden = hiddenFile(path) {
       if !isPython, !isPod {
         hidden.fix = Text("Add an anonymous volume: -v \(path)", "添加匿名卷：-v \(path)")
@@ -250,17 +251,17 @@ extension ContainerAccount {
     {
       return Reason(
         subject, .overridden(.file(path), by: .mount(volume.point)),
-        says(
+        titled(
           Text(
             "imports \(name), which its image has, but the volume at \(volume.point) holds another node_modules",
             "导入的 \(name) 在镜像中存在，但 \(volume.point) 上的卷里是另一份 node_modules")),
         fix: Text(
           "Renew that volume (docker compose up -V), or run npm install in it",
-          "重新创建该卷（docker compose up -V），或在其中运行 npm install"), evidence: mounting(volume.point))
+          "重新创建该卷（docker compose up -V），或在其中运行 npm install"), evidence: mountEvidence(volume.point))
     }
     return Reason(
       subject, .missing(.program(name)),
-      says(Text("imports \(name), which is not installed in its image", "导入了 \(name)，但镜像中没有安装它")),
+      titled(Text("imports \(name), which is not installed in its image", "导入了 \(name)，但镜像中没有安装它")),
       fix: Text(
         "Add its package to \(list), make sure that the Dockerfile runs \(install), and rebuild; for a module of your own, COPY it",
         "把它的包加入 \(list)，确认 Dockerfile 运行了 \(install)，然后重新构建；自己的模块则要用 COPY 复制"))
@@ -282,7 +283,7 @@ extension ContainerAccount {
   var lastLogLine: Reason? {
     guard let text = lines.last?.clipped(to: 150) else { return nil }
     return Reason(
-      subject, .symptom, says(Text("logs: \(text)", "的日志显示：\(text)")), evidence: logEvidence)
+      subject, .symptom, titled(Text("logs: \(text)", "的日志显示：\(text)")), evidence: logEvidence)
   }
 }
 

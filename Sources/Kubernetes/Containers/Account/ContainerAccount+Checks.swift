@@ -14,21 +14,22 @@ extension ContainerAccount {
       guard isFatal else {
         return Reason(
           subject, .applies(.field(name)),
-          says(Text("is still initializing, so its \(name) fails for now", "仍在初始化，因此 \(name) 暂时失败"))
+          titled(
+            Text("is still initializing, so its \(name) fails for now", "仍在初始化，因此 \(name) 暂时失败"))
         )
         .showing([check.evidence], as: .waiting)
       }
       let setting: String = isPod ? "startupProbe" : "start_period"
       return Reason(
         subject, .invalid(.field(name)),
-        says(Text("is still initializing when its \(name) gives up", "还在初始化，\(name) 就已判定失败")),
+        titled(Text("is still initializing when its \(name) gives up", "还在初始化，\(name) 就已判定失败")),
         fix: Text("Allow more time with a \(setting)", "用 \(setting) 留出更多时间"),
         evidence: [check.evidence])
     }
     guard let program = check.command.first else {
       let text: String = last.split(separator: "\": ").last.map { ": " + $0.prefix(90) } ?? ""
       return Reason(
-        subject, .symptom, says(Text("fails its \(name)\(text)", "的 \(name) 失败\(text)")),
+        subject, .symptom, titled(Text("fails its \(name)\(text)", "的 \(name) 失败\(text)")),
         evidence: [check.evidence]
       )
       .because(check.cause ?? listenerMismatch(check, activeServers, isFatal: isFatal))
@@ -38,7 +39,7 @@ extension ContainerAccount {
     let output: String = last.isEmpty || isAbsent ? "" : ": " + last.clipped(to: 100)
     let failed: Reason = Reason(
       subject, .invalid(.field(name)),
-      says(
+      titled(
         Text(
           "fails its \(name), \(Self.shown(check.command))\(output)",
           "的 \(name) \(Self.shown(check.command)) 失败\(output)")),
@@ -58,12 +59,13 @@ extension ContainerAccount {
   private var hasMoreToRun: Bool {
     let script: String = words.joined(separator: " ")
     return command.english == line && words.first != "sleep" && !script.suffix(6).contains("done")
-      && (current.isEmpty || !script.hasSuffix(current.joined(separator: " ")))
+      && (currentCommand.isEmpty || !script.hasSuffix(currentCommand.joined(separator: " ")))
   }
 
   /// True if the container is in a `sleep` of at most 120 seconds that is not part of a loop.
   package var isPausing: Bool {
-    current.first == "sleep" && current.last.flatMap { Int($0) } ?? .max <= 120 && servers.isEmpty
+    currentCommand.first == "sleep" && currentCommand.last.flatMap { Int($0) } ?? .max <= 120
+      && servers.isEmpty
       && !words.contains { $0.mentions("while |until ") }
   }
 
@@ -84,7 +86,7 @@ extension ContainerAccount {
       return Reason(
         subject,
         .mismatch(.field(check.handler + ".host"), wanted: check.host, found: "\(local.address)"),
-        says(
+        titled(
           Text(
             "listens on \(local) only, but its \(name) connects to \(check.host)",
             "只监听 \(local)，但 \(name) 连接的是 \(check.host)")),
@@ -97,7 +99,7 @@ extension ContainerAccount {
       return Reason(
         subject,
         .mismatch(.field(check.handler + ".port"), wanted: "\(port)", found: "\(openPort)"),
-        says(
+        titled(
           Text(
             "listens on port \(openPort), but its \(name) asks port \(port)",
             "监听的是端口 \(openPort)，但它的 \(name) 访问的是端口 \(port)")),
@@ -105,10 +107,10 @@ extension ContainerAccount {
         evidence: listening(on: openPort))
     }
     let blockers: [Reason.Subject] = logsNetworkError ? [.request(from: place)] : []
-    if let seconds = check.allowance, isFatal, activeServers.isEmpty, hasMoreToRun {
+    if let seconds = check.secondsUntilFailure, isFatal, activeServers.isEmpty, hasMoreToRun {
       return Reason(
         subject, .invalid(.field(name)),
-        says(
+        titled(
           Text(
             "does not listen on port \(port) yet when its \(name) gives up, \(seconds)s after starting \(line)",
             "启动 \(line) \(seconds) 秒后 \(name) 就放弃了，此时它还没有监听端口 \(port)")),
@@ -119,7 +121,7 @@ extension ContainerAccount {
     }
     return Reason(
       subject, .mismatch(.field(check.handler + ".port"), wanted: "\(port)", found: nil),
-      says(
+      titled(
         Text(
           "runs \(command.english), and nothing in it listens on port \(port)\(isStarting ? " yet" : "")",
           "运行的是 \(command.chinese)，其中没有程序监听端口 \(port)")), severity: isStarting ? .waiting : .fault,
@@ -135,7 +137,7 @@ extension ContainerAccount {
     }
     return Reason(
       subject, .mismatch(.address("127.0.0.1"), wanted: "127.0.0.1", found: "0.0.0.0"),
-      says(
+      titled(
         Text(
           "listens on 127.0.0.1:\(port) only, but connections from outside arrive at its IP address",
           "只监听 127.0.0.1:\(port)，而外部的连接访问的是它的 IP 地址")),

@@ -45,14 +45,14 @@ extension ContainerAccount {
     guard let otherNode else { return nil }
     return Reason(
       subject, .mismatch(.mount(volume.point), wanted: thisNode, found: otherNode),
-      says(
+      titled(
         Text(
           "sees the hostPath \(root) of its own node, \(thisNode), but more data was written to \(source) on \(otherNode)",
           "看到的是所在节点 \(thisNode) 上的 hostPath \(root)，而更多数据写在了 \(otherNode) 的 \(source) 中")),
       fix: Text(
         "Run the pod on \(otherNode), or move the data to a volume that every node can mount",
         "让 Pod 在 \(otherNode) 上运行，或把数据迁移到每个节点都能挂载的卷"),
-      evidence: specification("nodeName: " + thisNode))
+      evidence: specEvidence("nodeName: " + thisNode))
   }
 
   /// True if the path is under a VOLUME of the image, which a pod's runtime may keep outside the
@@ -74,7 +74,8 @@ extension ContainerAccount {
       ?? (other.view.node(at: path, other.disks)?.isFolder == true
         ? path : FilePath.absolute("..", in: path))
     let shown: [Evidence] =
-      localVolume.map { mounting($0.point) } ?? mounting(folder).map { $0.lacking($0.excerpt) }
+      localVolume.map { mountEvidence($0.point) }
+      ?? mountEvidence(folder).map { $0.lacking($0.excerpt) }
     let rule: Reason.Rule =
       localVolume.map { .invalid(.mount($0.point), value: $0.title) } ?? .missing(.mount(folder))
     guard other.relation == .earlier else {
@@ -83,17 +84,17 @@ extension ContainerAccount {
       {
         return Reason(
           subject, .mismatch(.mount(point), wanted: point, found: folder),
-          says(
+          titled(
             Text(
               "has no \(path): it mounts \(otherVolume.title) at \(point), and \(other.name) mounts it at \(folder)",
               "中没有 \(path)：它把 \(otherVolume.title) 挂载在 \(point)，而 \(other.name) 挂载在 \(folder)")),
           fix: Text(
             "Use the path under \(point), or the same mountPath in both containers",
-            "改用 \(point) 下的路径，或让两个容器使用相同的 mountPath"), evidence: mounting(point))
+            "改用 \(point) 下的路径，或让两个容器使用相同的 mountPath"), evidence: mountEvidence(point))
       }
       return Reason(
         subject, rule,
-        says(
+        titled(
           Text(
             "cannot see the \(path) of \(other.name), which is in that container's \(store.english)",
             "看不到 \(other.name) 的 \(path)，它位于那个容器的\(store.chinese)中")),
@@ -105,7 +106,7 @@ extension ContainerAccount {
       guard otherVolume.title != localVolume?.title else { return nil }
       return Reason(
         subject, rule,
-        says(
+        titled(
           Text(
             "does not mount \(otherVolume.title) at \(folder), where the earlier container \(other.name) kept \(path)",
             "没有把 \(otherVolume.title) 挂载到 \(folder)，而之前的容器 \(other.name) 把 \(path) 保存在那里")),
@@ -120,7 +121,7 @@ extension ContainerAccount {
       ?? (isPod ? Text("a PersistentVolumeClaim", " PVC ") : Text("a named volume", "命名卷"))
     return Reason(
       subject, idle.map { .mismatch(.mount($0.point), wanted: $0.point, found: folder) } ?? rule,
-      says(
+      titled(
         Text(
           "has lost \(path): it was in the \(store.english) of an earlier container, which a new \(isPod && otherVolume != nil ? "pod" : "container") does not get\(idle.map { "; \($0.title) is mounted at \($0.point) instead" } ?? "")",
           "丢失了 \(path)：它原先在之前容器的\(store.chinese)中，新的\(isPod && otherVolume != nil ? " Pod " : "容器")不会继承这些数据\(idle.map { "；\($0.title) 却挂载在 \($0.point)" } ?? "")"
@@ -129,14 +130,14 @@ extension ContainerAccount {
         ? Text("Keep the file on a volume", "把该文件保存在卷中")
         : Text(
           "Mount \(durableVolume.english) at \(folder)", "把\(durableVolume.chinese)挂载到 \(folder)"),
-      evidence: (idle.map { mounting($0.point) } ?? shown) + unmountedDisk(folder))
+      evidence: (idle.map { mountEvidence($0.point) } ?? shown) + unmountedDisk(folder))
   }
 
   /// Returns evidence that a directory is in the writable layer and not on a volume.
   private func unmountedDisk(_ folder: String) -> [Evidence] {
     node(at: folder) != nil && surroundings.volumes.holding(folder) == nil
       && !isDeclaredVolume(folder)
-      ? inside(["df", folder], shows: "overlay") : []
+      ? execEvidence(["df", folder], shows: "overlay") : []
   }
 
   /// A durable volume that is still empty.
@@ -161,12 +162,12 @@ extension ContainerAccount {
     else { return nil }
     return Reason(
       subject, .mismatch(.mount(idle.point), wanted: idle.point, found: folder),
-      says(
+      titled(
         Text(
           "writes its data to \(folder), which a new \(isPod ? "pod" : "container") does not get, while \(idle.title) at \(idle.point) stays empty",
           "把数据写在 \(folder)，新的\(isPod ? " Pod " : "容器")不会继承这些数据，而挂载在 \(idle.point) 的 \(idle.title) 一直是空的"
         )), severity: .remark,
       fix: Text("Mount \(idle.title) at \(folder)", "把 \(idle.title) 挂载到 \(folder)"),
-      evidence: mounting(idle.point) + unmountedDisk(folder))
+      evidence: mountEvidence(idle.point) + unmountedDisk(folder))
   }
 }

@@ -30,7 +30,7 @@ extension ContainerAccount {
     {
       return Reason(
         subject, .symptom,
-        says(Text("runs now, but last time it " + english, "正在运行，但上一次" + chinese))
+        titled(Text("runs now, but last time it " + english, "正在运行，但上一次" + chinese))
       )
       .showing(shown, as: .remark).because(
         end.killer == nil && end.interruption != .reboot ? nil : cause(of: end))
@@ -41,7 +41,7 @@ extension ContainerAccount {
     }
     let cause: Reason? = cause(of: end)
     if let cause, cause.severity == .remark { return cause.showing(shown) }
-    return Reason(subject, .symptom, says(Text(english, chinese)), evidence: shown).because(cause)
+    return Reason(subject, .symptom, titled(Text(english, chinese)), evidence: shown).because(cause)
   }
 
   /// Returns the most specific cause of an exit, trying the candidates in order.
@@ -49,7 +49,7 @@ extension ContainerAccount {
     if end.interruption == .reboot {
       return Reason(
         subject, .applies(.program("reboot")),
-        says(Text("was running when its node rebooted", "运行期间所在节点重启了")), severity: .remark)
+        titled(Text("was running when its node rebooted", "运行期间所在节点重启了")), severity: .remark)
     }
     if case .check(let check)? = end.killer {
       return reason(for: check, notes.servers, isFatal: true)
@@ -62,7 +62,7 @@ extension ContainerAccount {
     if isShell, words.count > 3, words[1] == "-c", !words[2].contains(where: " $-".contains) {
       return Reason(
         subject, .invalid(.command),
-        says(
+        titled(
           Text(
             "runs \(line), but -c takes only the next argument, \(words[2]), as its script",
             "运行 \(line)，但 -c 只把紧随其后的参数 \(words[2]) 当作脚本")),
@@ -71,7 +71,7 @@ extension ContainerAccount {
     if !isShell, let word = words.first(where: ["&&", "|", ">", ">>"].contains) {
       return Reason(
         subject, .invalid(.command, value: word),
-        says(
+        titled(
           Text(
             "runs \(line) without a shell, so \(word) is only an argument",
             "运行 \(line) 时没有经过 shell，因此 \(word) 只是一个普通参数")),
@@ -87,7 +87,7 @@ extension ContainerAccount {
     {
       return Reason(
         subject, .invalid(.command),
-        says(
+        titled(
           Text(
             "runs \(line) without -c, so the shell takes \(Self.shown([word])) for the name of a script file",
             "运行 \(line) 时缺少 -c，shell 因此把 \(Self.shown([word])) 当成了脚本文件名")),
@@ -106,7 +106,7 @@ extension ContainerAccount {
     if let cause = recordedFailure ?? reportedFailure { return cause }
     let ran: Reason = Reason(
       subject, isExplicitExit ? .invalid(.command) : .symptom,
-      says(Text("runs \(line), which ends with that code", "运行的 \(line) 以该退出码结束")))
+      titled(Text("runs \(line), which ends with that code", "运行的 \(line) 以该退出码结束")))
     // A script may retry a request before it gives up.
     if !isExplicitExit || logsNetworkError, let failed = loggedFailure { return failed }
     return lastLogLine?.because(isExplicitExit ? ran : nil) ?? ran
@@ -121,7 +121,7 @@ extension ContainerAccount {
     guard used < ContainerNotes.endlessMemory else {
       return Reason(
         subject, .exceeded(setting, needed: "more than " + allowed, limit: allowed),
-        says(
+        titled(
           Text(
             "kept allocating memory until it reached its limit of \(allowed), so the kernel killed it",
             "不断申请内存，直到达到 \(allowed) 的上限，因此被内核杀死")),
@@ -130,7 +130,7 @@ extension ContainerAccount {
     let needed: String = "\(used >> 20)Mi"
     return Reason(
       subject, .exceeded(setting, needed: needed, limit: allowed),
-      says(
+      titled(
         Text(
           "needed \(needed) of memory or more, but may use \(allowed), so the kernel killed it",
           "至少需要 \(needed) 内存，但最多只能用 \(allowed)，因此被内核杀死")),
@@ -152,7 +152,7 @@ extension ContainerAccount {
     let shown: String = Self.shown([masked(word)])
     return Reason(
       subject, .invalid(.command, value: word),
-      says(
+      titled(
         Text(
           "passes \(shown) as one argument, because no shell splits it at the spaces",
           "把 \(shown) 当作一个参数传入，因为没有 shell 按空格拆分它")),
@@ -170,41 +170,43 @@ extension ContainerAccount {
       let option: String = ["nginx": "-g 'daemon off;'", "httpd": "-f"][daemon] ?? "--daemonize no"
       return Reason(
         subject, .invalid(.command),
-        says(
+        titled(
           Text(
             "runs \(line), which puts \(daemon) in the background, and a container ends with its main process",
             "运行的 \(line) 把 \(daemon) 放到了后台，而主进程一结束，容器就结束")),
         fix: Text("Run it in the foreground: \(daemon) \(option)", "让它在前台运行：\(daemon) \(option)"),
-        evidence: specification("").map {
+        evidence: specEvidence("").map {
           $0.lacking(daemon == "nginx" ? "daemon off" : daemon + " " + option)
         })
     }
     if !hasInput, isShell && words.count == 1 || InterpreterPrompt.text(of: words) != nil {
       let dockerInput: String = isComposeService ? "stdin_open: true" : "-it"
       let input: String = isPod ? "stdin: true" : dockerInput
-      let again = alwaysRestarts.map { Text(", and \($0) starts it again", "，而 \($0) 每次都会重启它") }
+      let again = alwaysRestartPolicy.map {
+        Text(", and \($0) starts it again", "，而 \($0) 每次都会重启它")
+      }
       return Reason(
         subject, .invalid(.command),
-        says(
+        titled(
           Text(
             "runs \(line), which has no input and so exits at once\(again?.english ?? "")",
             "运行的 \(line) 没有输入，因此立即退出\(again?.chinese ?? "")")),
-        severity: isPod && alwaysRestarts == nil ? .remark : .fault,
+        severity: isPod && alwaysRestartPolicy == nil ? .remark : .fault,
         fix: Text(
           "Give it a long-running command, such as sleep infinity, or an input with \(input)",
           "给它一个长期运行的命令（如 sleep infinity），或用 \(input) 提供输入"))
     }
-    guard let policy = alwaysRestarts else {
+    guard let policy = alwaysRestartPolicy else {
       return Reason(
         subject, .applies(.command),
-        says(
+        titled(
           Text(
             "has finished \(command.english), and a container lasts only as long as its main process",
             "已运行完 \(command.chinese)，而容器只在主进程运行期间存在")), severity: .remark)
     }
     return Reason(
       subject, .invalid(.command),
-      says(
+      titled(
         Text(
           "runs \(command.english), which finishes, and \(policy) starts it again each time",
           "运行的 \(command.chinese) 会正常结束，而 \(policy) 每次都会重启它")),
@@ -228,7 +230,7 @@ extension ContainerAccount {
     if let limit = tinyMemoryLimit {
       cause = Reason(
         subject, .invalid(.field("resources.limits.memory"), value: limit),
-        says(
+        titled(
           Text(
             "has a memory limit of \(limit), which is too low for any process",
             "的内存上限是 \(limit)，低到无法启动任何进程")),
@@ -250,7 +252,7 @@ extension ContainerAccount {
       (cause
       ?? Reason(
         subject, .invalid(.command),
-        says(Text("is refused by the runtime: \(last)", "被运行时拒绝：\(last)"))))
+        titled(Text("is refused by the runtime: \(last)", "被运行时拒绝：\(last)"))))
       .showing(inspection(String(last.prefix { $0 != "\"" })))
   }
 
@@ -263,7 +265,7 @@ extension ContainerAccount {
     if name.contains(" ") {
       return Reason(
         subject, .invalid(setting, value: name),
-        says(
+        titled(
           Text(
             "has \(Self.shown([name])) as one word in its \(field), so all of it is taken for a program's name",
             "的 \(field) 把 \(Self.shown([name])) 写成了一个词，整串都被当作程序名")),
@@ -278,7 +280,7 @@ extension ContainerAccount {
       let field: String = isPodCommand && !takesOptions ? "command/args" : field
       return Reason(
         subject, .invalid(setting, value: name),
-        says(
+        titled(
           Text(
             "has the option \(name) in place of a program, because the image's command is replaced by its \(field)",
             "的 \(field) 取代了镜像的命令，选项 \(name) 因此被当成了程序名")),
@@ -292,7 +294,7 @@ extension ContainerAccount {
       if let cause = unexpanded(in: variables["PATH"] ?? "") { return cause }
       return Reason(
         subject, .missing(.program(name), namedBy: .variable("PATH")),
-        says(
+        titled(
           Text("has \(found), but that directory is not in its PATH", "中有 \(found)，但该目录不在 PATH 中")),
         fix: Text("Write the path, or add the directory to PATH", "写出路径，或把该目录加入 PATH"))
     }
@@ -303,7 +305,7 @@ extension ContainerAccount {
     return limit.map { reason(for: $0) }
       ?? Reason(
         subject, .missing(.program(name), namedBy: setting),
-        says(
+        titled(
           Text(
             "needs \(name) for its \(field), but its image has no \(FilePath.split(name).name)",
             "的 \(title?.chinese ?? field + " ")需要 \(name)，但镜像中没有这个程序")),
@@ -338,14 +340,16 @@ extension ContainerAccount {
   }
 
   func reason(for problem: ExecProblem, of path: String) -> Reason {
-    let file: String = FilePath.absolute(path, in: lookup.search.folder)
+    let file: String = FilePath.absolute(path, in: lookup.search.workingDirectory)
     switch problem {
     case .notExecutable:
       var reason = Reason(
         subject, .denied(.file(file)),
-        says(Text("runs \(path), which lacks the execute bit", "运行的 \(path) 没有执行权限")),
+        titled(Text("runs \(path), which lacks the execute bit", "运行的 \(path) 没有执行权限")),
         fix: Text("Run chmod +x on it before the build or mount", "在构建或挂载之前对它执行 chmod +x"),
-        evidence: inside(["ls", "-lL", file], reading: file, shows: "").map { $0.lacking("-rwx") })
+        evidence: execEvidence(["ls", "-lL", file], reading: file, shows: "").map {
+          $0.lacking("-rwx")
+        })
       if let volume = surroundings.volumes.holding(file), volume.kind == .generated {
         reason.fix = Text(
           "Set defaultMode: 0755 on the pod's volume for \(volume.title)",
@@ -356,16 +360,18 @@ extension ContainerAccount {
     case .noShebang:
       return Reason(
         subject, .invalid(.file(file)),
-        says(
+        titled(
           Text(
             "runs \(path), which does not start with #!, so the kernel knows no interpreter for it",
             "运行的 \(path) 不是以 #! 开头，内核不知道该用哪个解释器")),
         fix: Text("Make #!/bin/sh its first line", "把 #!/bin/sh 写在第一行"),
-        evidence: inside(["head", "-1", file], reading: file, shows: "").map { $0.lacking("#!") })
+        evidence: execEvidence(["head", "-1", file], reading: file, shows: "").map {
+          $0.lacking("#!")
+        })
     case .carriageReturn:
       return Reason(
         subject, .invalid(.file(file), value: "CRLF"),
-        says(
+        titled(
           Text(
             "runs \(path), which has Windows line endings (CRLF), so the last word of each line ends in CR",
             "运行的 \(path) 使用了 Windows 换行符（CRLF），每行最后一个词都带上了 CR")),

@@ -40,7 +40,7 @@ extension ContainerAccount {
   /// command uses a new container from the same image.
   /// - Parameter path: The path that the command reads. Nil if only the running container can show
   ///   the evidence.
-  package func inside(_ words: [String], reading path: String? = nil, shows excerpt: String)
+  package func execEvidence(_ words: [String], reading path: String? = nil, shows excerpt: String)
     -> [Evidence]
   {
     guard let program = words.first, lookup.has(program) else { return [] }
@@ -75,17 +75,17 @@ extension ContainerAccount {
   /// Returns evidence that a file exists.
   func listing(of path: String) -> [Evidence] {
     let (folder, name) = FilePath.split(path)
-    let listed: [Evidence] = inside(
+    let listed: [Evidence] = execEvidence(
       ["ls", folder.isEmpty ? "/" : folder] + (name.hasPrefix(".") ? ["-a"] : []), reading: path,
       shows: name)
     guard listed.isEmpty, let volume = surroundings.volumes.holding(path) else { return listed }
-    return mounting(volume.point) + (volume.contents.map { [Evidence($0)] } ?? [])
+    return mountEvidence(volume.point) + (volume.contents.map { [Evidence($0)] } ?? [])
   }
 
   /// Returns evidence that a volume is mounted at `point`.
-  func mounting(_ point: String) -> [Evidence] {
+  func mountEvidence(_ point: String) -> [Evidence] {
     isPod
-      ? specification("mountPath: " + point)
+      ? specEvidence("mountPath: " + point)
       : [
         Evidence(
           "docker inspect -f '{{json .Mounts}}' " + surroundings.name,
@@ -94,7 +94,7 @@ extension ContainerAccount {
   }
 
   /// Returns the command that prints the pod's manifest or the Docker container's settings.
-  package func specification(_ excerpt: String) -> [Evidence] {
+  package func specEvidence(_ excerpt: String) -> [Evidence] {
     guard isPod else { return inspection(excerpt) }
     return [
       .kubectl(
@@ -104,11 +104,11 @@ extension ContainerAccount {
   }
 
   func carriageReturns(in path: String) -> [Evidence] {
-    let absolutePath: String = FilePath.absolute(path, in: lookup.search.folder)
+    let absolutePath: String = FilePath.absolute(path, in: lookup.search.workingDirectory)
     return surroundings.volumes.holding(absolutePath)?.contents.map {
       [Evidence($0, shows: "\\r\\n")]
     }
-      ?? inside(["cat", "-A", absolutePath], reading: absolutePath, shows: "^M$")
+      ?? execEvidence(["cat", "-A", absolutePath], reading: absolutePath, shows: "^M$")
   }
 
   /// Returns evidence that a server listens on a port, from its sockets, its configuration or its
@@ -117,7 +117,7 @@ extension ContainerAccount {
     let all: [RunningServer] = servers + notes.servers
     let socket: String =
       all.flatMap(\.bindings).first { $0.port == port }.map { "\($0)" } ?? "0.0.0.0:\(port)"
-    var found: [Evidence] = inside(["netstat", "-ltn"], shows: socket)
+    var found: [Evidence] = execEvidence(["netstat", "-ltn"], shows: socket)
     for (path, content) in all.flatMap(\.loaded) where found.isEmpty {
       let lines: [Substring] = (FileNode(content).text ?? "").split(whereSeparator: \.isNewline)
       guard
@@ -129,7 +129,7 @@ extension ContainerAccount {
       let excerpt = String(line[start...].prefix { !";,".contains($0) }.prefix(40))
       found =
         surroundings.volumes.holding(path)?.contents.map { [Evidence($0, shows: excerpt)] }
-        ?? inside(["grep", "listen", path], reading: path, shows: excerpt)
+        ?? execEvidence(["grep", "listen", path], reading: path, shows: excerpt)
     }
     for mention in ["port \(port)", "port=\(port)", "port: \(port)", socket] where found.isEmpty {
       found = logEvidence(of: mention)

@@ -16,7 +16,7 @@ extension ContainerAccount {
 
   /// Explains why a file is missing. Returns nil if it exists or nothing useful can be said.
   package func missingFile(_ name: String) -> Reason? {
-    let path: String = FilePath.absolute(name, in: lookup.search.folder)
+    let path: String = FilePath.absolute(name, in: lookup.search.workingDirectory)
     guard node(at: path) == nil, !name.contains("•"),
       !["/proc", "/sys"].contains(where: { FilePath.isWithin(path, $0) })
     else { return nil }
@@ -39,12 +39,12 @@ extension ContainerAccount {
     let source: String? = volume.map(\.title)
     return Reason(
       subject, .missing(.file(path), namedBy: reference(to: path)),
-      says(
+      titled(
         Text(
           "has no \(masked(path)) in \(source ?? (isBuildStep ? "the layers built so far" : "its image or volumes"))",
           "\(source.map { "挂载的 \($0) " } ?? "")中没有 \(masked(path))")),
       fix: missingFileFix,
-      evidence: inside(["find", parent, "-maxdepth", "1"], reading: path, shows: "").map {
+      evidence: execEvidence(["find", parent, "-maxdepth", "1"], reading: path, shows: "").map {
         $0.lacking(FilePath.absolute(rest.first ?? "", in: parent))
       }.filter { _ in !names.contains { $0.hasPrefix(rest.first ?? "") } })
   }
@@ -60,13 +60,13 @@ extension ContainerAccount {
   /// Detects a path that would exist except for a `ValueFlaw`, such as a trailing newline.
   private func damagedPath(_ name: String) -> Reason? {
     let flaw = ValueFlaw(of: name) {
-      node(at: FilePath.absolute($0, in: lookup.search.folder)) != nil
+      node(at: FilePath.absolute($0, in: lookup.search.workingDirectory)) != nil
     }
     guard let flaw else { return nil }
     let shown: String = masked(name).filter { !$0.isNewline }
     return Reason(
       subject, .invalid(reference(to: name) ?? .command),
-      says(
+      titled(
         Text(
           "cannot find \(shown), because the path \(flaw.text.english)",
           "找不到 \(shown)，因为该路径\(flaw.text.chinese)")),
@@ -75,7 +75,7 @@ extension ContainerAccount {
 
   /// Explains why a directory lacks files that the image, another machine or another container has
   /// there.
-  package func gap(in folder: String) -> Reason? {
+  package func missingFiles(in folder: String) -> Reason? {
     guard folder != "/", node(at: folder)?.isFolder == true else { return nil }
     func paths(_ names: [String]) -> [String] {
       names.prefix(50).map { FilePath.absolute($0, in: folder) }.filter { node(at: $0) == nil }
@@ -113,12 +113,12 @@ extension ContainerAccount {
     let target: String = FilePath.absolute("." + path.dropFirst(volume.point.count), in: point)
     return Reason(
       subject, .missing(.file(path), namedBy: .mount(volume.point)),
-      says(
+      titled(
         Text(
           "has no \(path), because container \(writer) has not written it to their shared \(volume.title)",
           "中没有 \(path)，因为容器 \(writer) 没有把它写入两者共享的 \(volume.title)")),
       fix: Text("Have \(writer) write \(target)", "让 \(writer) 写入 \(target)"),
-      evidence: mounting(volume.point))
+      evidence: mountEvidence(volume.point))
   }
 
   func missingDirectory(for path: String) -> Reason? {
@@ -130,13 +130,13 @@ extension ContainerAccount {
     return hiddenFile(folder)
       ?? Reason(
         subject, .missing(.file(folder), namedBy: reference(to: path)),
-        says(
+        titled(
           Text(
             "writes \(path), but has no directory \(folder)\(mountPoint.map { "; its volume is at " + $0 } ?? "")",
             "要写入 \(path)，但目录 \(folder) 不存在\(mountPoint.map { "；它的卷挂载在 " + $0 } ?? "")")),
         fix: Text(
           "Correct the path, create the directory, or mount a volume there", "改正路径、创建该目录，或在那里挂载卷"),
-        evidence: mountPoint.map(mounting) ?? [])
+        evidence: mountPoint.map(mountEvidence) ?? [])
   }
 
   /// The variable, flag or command that names a path.
@@ -152,7 +152,8 @@ extension ContainerAccount {
   private func namesakes(of path: String) -> [String] {
     let name: String = "/" + FilePath.split(path).name
     let found: [String] =
-      (suppliedFiles + [FilePath.absolute("." + name, in: lookup.search.folder), name]).filter {
+      (suppliedFiles + [FilePath.absolute("." + name, in: lookup.search.workingDirectory), name])
+      .filter {
         $0.hasSuffix(name) && !$0.contains("/node_modules/") && !$0.contains("-packages/")
           && node(at: $0)?.isFile == true
       }
@@ -178,7 +179,7 @@ extension ContainerAccount {
       } ?? .none
     return Reason(
       subject, .missing(.file(path), namedBy: reference(to: path) ?? .file(near)),
-      says(
+      titled(
         Text(
           "has no \(path), but it has \(near)\(step.map { ", from " + $0 } ?? "")\(context.english)",
           "中没有 \(path)，但有 \(near)\(step.map { "（来自 \($0)）" } ?? "")\(context.chinese)")),
@@ -202,13 +203,13 @@ extension ContainerAccount {
     else { return nil }
     return Reason(
       subject, .overridden(.file(path), by: .mount(point)),
-      says(
+      titled(
         Text(
           "has a volume at \(point), which hides the image's \(path)",
           "在 \(point) 挂载了卷，它遮住了镜像中的 \(path)")),
       fix: Text(
         "Mount the volume elsewhere, or mount single files\(isPod ? " with subPath" : "")",
-        "把卷挂载到别处，或\(isPod ? "用 subPath " : "")只挂载单个文件"), evidence: mounting(point))
+        "把卷挂载到别处，或\(isPod ? "用 subPath " : "")只挂载单个文件"), evidence: mountEvidence(point))
   }
 
   private func listing(of path: String, on machine: String) -> Evidence {
@@ -232,14 +233,14 @@ extension ContainerAccount {
     let isNode: Bool = otherMachine != Place.workstationName
     return Reason(
       subject, .mismatch(.mount(volume.point), wanted: thisNode, found: otherMachine),
-      says(
+      titled(
         Text(
           "sees the hostPath \(folder) of its own node, \(thisNode), but \(source) is on \(otherMachine)",
           "看到的是所在节点 \(thisNode) 上的 hostPath \(folder)，而 \(source) 在 \(otherMachine) 上")),
       fix: Text(
         "Put the file on \(thisNode), \(isNode ? "run the pod on \(otherMachine), " : "")or use a volume that every node can mount",
         "把文件放到 \(thisNode) 上，\(isNode ? "或让 Pod 在 \(otherMachine) 上运行，" : "")或改用每个节点都能挂载的卷"),
-      evidence: specification("nodeName: " + thisNode) + [
+      evidence: specEvidence("nodeName: " + thisNode) + [
         listing(of: source, on: thisNode).lacking(FilePath.split(source).name),
         listing(of: source, on: otherMachine),
       ])
@@ -251,14 +252,14 @@ extension ContainerAccount {
     if let volume = surroundings.unmounted.first(where: { $0.files.contains(name) })?.name {
       return Reason(
         subject, .missing(.mount(folder)),
-        says(
+        titled(
           Text(
             "has no \(path): the pod's volume \(volume) holds \(name), but the container does not mount it",
             "中没有 \(path)：Pod 的卷 \(volume) 里有 \(name)，但该容器没有挂载它")),
         fix: Text(
           "Add \(volume) to the container's volumeMounts, at \(folder)",
           "把 \(volume) 加入容器的 volumeMounts，挂载到 \(folder)"),
-        evidence: mounting(folder).map { $0.lacking($0.excerpt) })
+        evidence: mountEvidence(folder).map { $0.lacking($0.excerpt) })
     }
     let machine: String = place.machineName
     // Among a machine's built-in files, only those of Kubernetes are meant for containers.
@@ -269,14 +270,15 @@ extension ContainerAccount {
     guard isOnMachine else { return nil }
     return Reason(
       subject, .missing(.mount(path)),
-      says(
+      titled(
         Text(
           "has no \(path): the file is on \(machine), but no volume mounts it into the container",
           "中没有 \(path)：该文件在 \(machine) 上，但没有卷把它挂载进容器")),
       fix: isPod
         ? Text("Add a hostPath volume and a volumeMount for it", "为它添加 hostPath 卷和对应的 volumeMount")
         : Text("Mount it with -v, or COPY it into the image", "用 -v 挂载它，或用 COPY 把它复制进镜像"),
-      evidence: [listing(of: path, on: machine)] + mounting(path).map { $0.lacking($0.excerpt) })
+      evidence: [listing(of: path, on: machine)]
+        + mountEvidence(path).map { $0.lacking($0.excerpt) })
   }
 
   /// Warns about a file that has changed since its server loaded it.
@@ -287,13 +289,13 @@ extension ContainerAccount {
     let isNginx: Bool = server.name == "nginx"
     return Reason(
       subject, .stale(.file(path)),
-      says(
+      titled(
         Text(
           "still runs with the earlier \(path): the file has changed, but \(server.name) has not loaded it again",
           "仍在使用修改前的 \(path)：文件已经变了，但 \(server.name) 没有重新加载它")), severity: .remark,
       fix: Text(
         "\(isNginx ? "Run nginx -s reload in it, or restart" : "Restart") the \(isPod ? "pod" : "container")",
         "\(isNginx ? "在容器中运行 nginx -s reload，或" : "")重启\(isPod ? " Pod" : "容器")"),
-      evidence: inside(["cat", path], shows: ""))
+      evidence: execEvidence(["cat", path], shows: ""))
   }
 }

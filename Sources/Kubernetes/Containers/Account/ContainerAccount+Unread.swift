@@ -32,26 +32,26 @@ extension ContainerAccount {
     }
     for search in searches {
       func isOpened(_ path: String) -> Bool {
-        search.places.contains { FilePath.isWithin(path, $0) }
+        search.paths.contains { FilePath.isWithin(path, $0) }
       }
-      let isWritten: Bool = search.places.contains {
+      let isWritten: Bool = search.paths.contains {
         lookup.search.disks[DiskName.layer(place)]?.names(in: $0).isEmpty == false
       }
       if isWritten || supplied.contains(where: isOpened) {
         if hasFailed { continue } else { return nil }
       }
       let unread: [String] = supplied.filter { path in
-        search.wants(path) && node(at: path)?.isFile == true && !path.contains("/node_modules/")
+        search.matches(path) && node(at: path)?.isFile == true && !path.contains("/node_modules/")
           && !path.contains("-packages/") && !words.contains { $0.contains(path) }
       }
-      guard let path = unread.first, let target = search.places.last else { continue }
+      guard let path = unread.first, let target = search.paths.last else { continue }
       let files: String = unread.prefix(3).joined(separator: ", ")
-      let places: String = search.places.joined(separator: ", ")
+      let places: String = search.paths.joined(separator: ", ")
       let restart: Text =
         search.kind == .scripts ? Text(", and start from an empty volume", "，并从空卷重新启动") : .none
       return Reason(
         subject, .mismatch(.file(path), wanted: path, found: target),
-        says(
+        titled(
           Text(
             "has \(files), which its server never opened: it looks only in \(places)",
             "中有 \(files)，但服务器从未打开过：它只查找 \(places)")),

@@ -28,7 +28,7 @@ extension ContainerAccount {
     })?.key {
       return Reason(
         subject, .missing(.variable(name), namedBy: .variable(holder)),
-        says(
+        titled(
           Text(
             "needs the environment variable \(name), but that is only a line in the value of \(holder)",
             "需要环境变量 \(name)，但它只是 \(holder) 的值中的一行")),
@@ -39,7 +39,7 @@ extension ContainerAccount {
     }
     return Reason(
       subject, .missing(.variable(name)),
-      says(
+      titled(
         Text(
           "needs the environment variable \(name), which is \(isEmpty ? "empty" : "not set" + (near.map { "; the nearest name is " + $0 } ?? ""))",
           "需要环境变量 \(name)，但它\(isEmpty ? "是空的" : "没有设置" + (near.map { "；最接近的名称是 " + $0 } ?? ""))")),
@@ -57,7 +57,7 @@ extension ContainerAccount {
       return unexpanded(in: text)
         ?? Reason(
           subject, .invalid(.command, value: value),
-          says(Text("needs a number, but gets \(value)", "需要一个数字，得到的却是 \(value)")),
+          titled(Text("needs a number, but gets \(value)", "需要一个数字，得到的却是 \(value)")),
           fix: Text("Correct that value", "改正该值"))
     }
     return unexpanded(in: text) ?? wrongValue(of: name, Text("is not a number", "不是数字"))
@@ -68,14 +68,14 @@ extension ContainerAccount {
     guard let service = surroundings.linkedService(name) else {
       return Reason(
         subject, .invalid(.variable(name), value: masked(variables[name] ?? "")),
-        says(
+        titled(
           Text("reads \(value), which \(problem.english)", "读取了 \(value)，这个值\(problem.chinese)")),
         fix: Text("Correct the value of \(name)", "改正 \(name) 的值"),
         evidence: [environment(showing: "")])
     }
     return Reason(
       subject, .invalid(.variable(name), value: variables[name]),
-      says(
+      titled(
         Text(
           "reads \(value), which \(problem.english): the kubelet sets that variable because Service \(service) exists",
           "读取了 \(value)，这个值\(problem.chinese)：因为存在 Service \(service)，kubelet 自动设置了该变量")),
@@ -108,7 +108,7 @@ extension ContainerAccount {
         }
       return Reason(
         subject, .invalid(.variable(holder), value: word),
-        says(
+        titled(
           Text(
             "has \(word) unexpanded in \(holder): \(why.english)",
             "的 \(holder) 中的 \(word) 没有被展开：\(why.chinese)")),
@@ -118,7 +118,7 @@ extension ContainerAccount {
             "Define \(name) before \(holder) in env and write $(\(name)), or write the value itself",
             "在 env 中先定义 \(name)，再在 \(holder) 中写 $(\(name))，或者直接写出它的值")
           : Text("Write the whole value of \(holder)", "写出 \(holder) 的完整值"),
-        evidence: (secrets.isEmpty ? inside(["printenv", holder], shows: word) : []) + [
+        evidence: (secrets.isEmpty ? execEvidence(["printenv", holder], shows: word) : []) + [
           environment(showing: "")
         ])
     }
@@ -126,13 +126,13 @@ extension ContainerAccount {
     if reference.isKubernetes, isPod { return unsetVariable(name) }
     return Reason(
       subject, .invalid(.command, value: word),
-      says(
+      titled(
         Text(
           "runs \(line) without a shell, so nothing expands \(word)",
           "运行 \(line) 时没有经过 shell，因此 \(word) 不会被展开")),
       fix: Text(
         "Run the line with sh -c\(isPod ? ", or write $(\(name))" : "")",
-        "用 sh -c 运行这一行\(isPod ? "，或写成 $(\(name))" : "")"), evidence: specification(word))
+        "用 sh -c 运行这一行\(isPod ? "，或写成 $(\(name))" : "")"), evidence: specEvidence(word))
   }
 
   /// Checks a variable that an error message names, such as `DB_HOST is required`, against the
@@ -162,7 +162,7 @@ extension ContainerAccount {
     guard let name = notes.ignoredVariable else { return nil }
     return Reason(
       subject, .stale(.variable(name)),
-      says(
+      titled(
         Text(
           "has a volume that already holds a database, so the new \(name) is ignored: the image reads it only when the data directory is empty",
           "的卷里已经有数据库，所以新的 \(name) 被忽略了：镜像只在数据目录为空时才读取它")),

@@ -41,7 +41,7 @@ package struct ContainerAccount {
     /// The probe's `host`, for a pod on its node's network.
     package var host: String = ""
     /// The seconds from the container's start until the owner gives up. Nil if it keeps trying.
-    package var allowance: Int64?
+    package var secondsUntilFailure: Int64?
     /// The cause, if the owner knows it.
     package var cause: Reason?
 
@@ -73,7 +73,7 @@ package struct ContainerAccount {
   /// The container's command line.
   package var words: [String] = []
   /// The command that the main process is currently running.
-  package var current: [String] = []
+  package var currentCommand: [String] = []
   package var user = FileUser.root
   package var hasInput: Bool = false
   package var isComposeService: Bool = false
@@ -92,7 +92,7 @@ package struct ContainerAccount {
   /// Its memory limit, if that is too low to start any process.
   package var tinyMemoryLimit: String?
   /// The restart policy as the learner wrote it, if it restarts the container after exit code 0.
-  package var alwaysRestarts: String?
+  package var alwaysRestartPolicy: String?
   package var check: Check?
   package var exposedPorts: [UInt16] = []
   package var surroundings = ContainerSurroundings()
@@ -127,7 +127,8 @@ package struct ContainerAccount {
       found[0] = end.because(limitations.filter { !$0.isAdvice }.map(reason(for:)))
     }
     if let check, let age, found.first?.severity != .fault || ending?.killer == nil {
-      found.insert(reason(for: check, servers, isFatal: age >= check.allowance ?? .max), at: 0)
+      found.insert(
+        reason(for: check, servers, isFatal: age >= check.secondsUntilFailure ?? .max), at: 0)
     }
     if age != nil || ending?.exitCode == 0, let untestedFailure {
       found.insert(
@@ -145,7 +146,7 @@ package struct ContainerAccount {
   package var line: String { Self.shown(words) }
 
   /// Prefixes a predicate with the container's title to form a sentence.
-  package func says(_ rest: Text) -> Text {
+  package func titled(_ rest: Text) -> Text {
     Text(title.english + " " + rest.english, title.chinese + " " + rest.chinese)
   }
 

@@ -26,7 +26,8 @@ extension Cloud {
       let before = old as? Object<Node>
       let after = new as? Object<Node>
       work = [(.cloudNode, key), (.cloudRoute, key)]
-      if before.map(BalancerController.isBackend) != after.map(BalancerController.isBackend) {
+      if before.map(LoadBalancerController.isBackend) != after.map(LoadBalancerController.isBackend)
+      {
         work += loadBalancers.map { (.balancer, $0.service) }
       }
     default: work = [(.cloudIngress, key)]
@@ -39,7 +40,7 @@ extension Cloud {
     case .cloudNode: CloudNodeController.reconcile(self, &context)
     case .cloudRoute: CloudRouteController.reconcile(&self, &context)
     case .cloudIngress: GKEIngressController.reconcile(&self, &context)
-    default: BalancerController.reconcile(&self, &context)
+    default: LoadBalancerController.reconcile(&self, &context)
     }
   }
 }

@@ -34,6 +34,6 @@ enum CloudNodeController {
       "The controller initializes the Node from its virtual machine in the cloud.",
       "控制器根据云平台上的虚拟机初始化该节点。")
     context.patch(node, kind: Catalog.nodes, ["spec": spec], type: .merge)
-    if isTainted { context.promise(node, "Synced", "Node synced successfully") }
+    if isTainted { context.eventOnSuccess(node, "Synced", "Node synced successfully") }
   }
 }

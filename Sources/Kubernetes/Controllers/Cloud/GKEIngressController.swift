@@ -37,19 +37,19 @@ package enum GKEIngressController {
       context.event(ingress, "Sync", "Scheduled for sync")
       cloud.httpLoadBalancers.append(
         Cloud.HTTPLoadBalancer(ingress: ingress, requested: context.now))
-      return context.again(after: provisioningTime)
+      return context.requeue(after: provisioningTime)
     }
     cloud.httpLoadBalancers[index].ingress = ingress
     let balancer = cloud.httpLoadBalancers[index]
     let remaining = balancer.requested + provisioningTime - context.now
-    if remaining > .zero { return context.again(after: remaining) }
+    if remaining > .zero { return context.requeue(after: remaining) }
     guard let address = balancer.address ?? cloud.allocateAddress(isInternal: false) else {
-      return context.again(after: .seconds(300))
+      return context.requeue(after: .seconds(300))
     }
     cloud.httpLoadBalancers[index].address = address
     if ingress.status.loadBalancer["ingress"]?.array?.first?["ip"]?.string == address { return }
     publish([["ip": .string(address)]], in: ingress, &context)
-    context.promise(ingress, "IPChanged", "IP is now \(address)")
+    context.eventOnSuccess(ingress, "IPChanged", "IP is now \(address)")
   }
 
   private static func publish(

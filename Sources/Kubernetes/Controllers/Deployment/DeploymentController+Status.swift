@@ -89,7 +89,7 @@ extension DeploymentController {
       }
       setProgress(&status, "ReplicaSetUpdated", "\(subject) is progressing.", context.now)
       status.touch("Progressing", context.now)
-      context.again(after: .seconds(Int64(deadline) +| 1))
+      context.requeue(after: .seconds(Int64(deadline) +| 1))
     } else if let existing, existing.reason != "ProgressDeadlineExceeded",
       existing.reason != "NewReplicaSetAvailable"
     {
@@ -103,7 +103,7 @@ extension DeploymentController {
           "The rollout made no progress for \(deadline) seconds", "滚动更新 \(deadline) 秒没有进展",
           behind: context.cache.managed(Pod.self, by: rollout.new?.uid ?? "").last { !$0.isReady })
       } else {
-        context.again(after: .seconds(secondsLeft +| 1))
+        context.requeue(after: .seconds(secondsLeft +| 1))
       }
     }
   }

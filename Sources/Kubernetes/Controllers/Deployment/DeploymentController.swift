@@ -25,7 +25,8 @@ package struct DeploymentController: Sendable {
     if claimReplicaSets(of: deployment, &context) { return }
     var rollout = rollout(of: deployment, context.cache)
     if deployment.metadata.isBeingDeleted { return writeStatus(rollout, &context) }
-    context.holds?.count(rollout, limit: limits(rollout).effectiveUnavailable, context.cache)
+    context.holds?.explainReplicas(
+      rollout, limit: limits(rollout).effectiveUnavailable, context.cache)
     updatePauseCondition(&rollout, &context)
     if deployment.spec.paused { return pause(rollout, &context) }
     if isScaling(rollout) { return scale(rollout, &context) }
@@ -171,7 +172,7 @@ package struct DeploymentController: Sendable {
     _ context: inout Reconciliation
   ) {
     let direction = to > from ? "up" : "down"
-    context.promise(
+    context.eventOnSuccess(
       deployment, "ScalingReplicaSet",
       "Scaled \(direction) replica set \(set) from \(from) to \(to)")
     context.noteAction(

@@ -6,7 +6,7 @@ import Simulation
 // Reasons for HorizontalPodAutoscalers and PodDisruptionBudgets.
 extension Holds {
   /// Explains an autoscaler whose `scaleTargetRef` does not resolve.
-  mutating func lacksTarget(
+  mutating func explainMissingTarget(
     _ name: String, _ failure: AutoscalerController.Target.Failure, _ cache: ClusterCache
   ) {
     guard let kind = failure.kind else {
@@ -25,7 +25,7 @@ extension Holds {
   }
 
   /// Explains why an autoscaler cannot compute a replica count from a metric.
-  mutating func lacksMetrics(
+  mutating func explainMissingMetrics(
     _ failure: ReplicaCalculator.Failure, _ target: any Record, _ cache: ClusterCache
   ) {
     let event: String = "FailedComputeMetricsReplicas"
@@ -43,7 +43,7 @@ extension Holds {
           evidence: [
             .describe(record, shows: event),
             .kubectl(
-              "get \(target.resource.word) \(target.name) -o jsonpath='{..containers[?(@.name==\"\(container)\")].resources.requests}'",
+              "get \(target.resource.cliName) \(target.name) -o jsonpath='{..containers[?(@.name==\"\(container)\")].resources.requests}'",
               in: target.namespace
             ).lacking(resource),
           ]
@@ -80,7 +80,7 @@ extension Holds {
   }
 
   /// Explains how an autoscaler limits `desired`, the replica count that its metrics call for.
-  mutating func size(
+  mutating func explainRecommendation(
     _ desired: Int32, _ spec: AutoscalerSpec, _ status: AutoscalerStatus, _ now: Instant
   ) {
     let minReplicas = spec.minReplicas ?? 1
@@ -114,7 +114,7 @@ extension Holds {
   }
 
   /// Explains a PodDisruptionBudget that selects no pods or allows no evictions.
-  mutating func allowance(
+  mutating func explainBudget(
     _ budget: Object<PodDisruptionBudget>, _ pods: [Object<Pod>], _ cache: ClusterCache
   ) {
     let spec = budget.spec

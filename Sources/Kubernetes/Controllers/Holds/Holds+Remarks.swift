@@ -8,7 +8,7 @@ import Tree
 extension Holds {
   /// Explains the replicas of a ReplicaSet or ReplicationController. These only count their pods,
   /// so a pod can keep an outdated template.
-  mutating func count(_ pods: [Object<Pod>], of owner: ReplicaManager.Owner) {
+  mutating func explainReplicas(_ pods: [Object<Pod>], of owner: ReplicaManager.Owner) {
     if owner.replicas == 0, let parent = record.metadata.controller, parent.kind == "Deployment" {
       let text = Text(
         "\(record.title) is scaled to 0 replicas; Deployment \(parent.name) keeps it for rollbacks, up to revisionHistoryLimit",
@@ -18,7 +18,7 @@ extension Holds {
           .init(record), .applies(.field("spec.replicas")), text, severity: .remark,
           evidence: [.kubectl("rollout history deployment/" + parent.name, in: record.namespace)]))
     }
-    count(pods, of: owner.replicas)
+    explainReplicas(pods, of: owner.replicas)
     guard record.metadata.controller == nil else { return }
     let template: Value = owner.template.spec.tree
     let old: [(pod: Object<Pod>, difference: TemplateDifference)] = pods.filter(\.isActive).prefix(
@@ -50,9 +50,11 @@ extension Holds {
   }
 
   /// Remarks that a StatefulSet retains a claim after a scale-down.
-  mutating func keepsClaims(_ state: StatefulSetController.Scene, _ cache: ClusterCache) {
+  mutating func explainRetainedClaims(
+    _ state: StatefulSetController.SyncState, _ cache: ClusterCache
+  ) {
     guard
-      let claim = NumberedPods.claims(of: state.set, state.last +| 1).first(where: {
+      let claim = StatefulSetPods.claims(of: state.set, state.last +| 1).first(where: {
         cache.table(Catalog.claims)[$0.key] != nil
       }),
       state.set.spec.tree["persistentVolumeClaimRetentionPolicy"]?["whenScaled"]?.string != "Delete"
@@ -68,7 +70,7 @@ extension Holds {
   }
 
   /// Remarks that a completed Job keeps its pods.
-  mutating func keepsPods(_ state: JobController.Scene) {
+  mutating func explainRetainedPods(_ state: JobController.SyncState) {
     guard state.spec.ttlSecondsAfterFinished == nil, record.metadata.controller == nil,
       let pod = state.pods.last
     else { return }
@@ -82,7 +84,7 @@ extension Holds {
   }
 
   /// Remarks that a CronJob deletes the Jobs beyond the history limit in `field`.
-  mutating func limitsHistory(_ field: String, to limit: Int32) {
+  mutating func explainHistoryLimit(_ field: String, to limit: Int32) {
     let text = Text(
       "\(record.title) has \(field): \(limit), so it deletes older Jobs with their pods",
       "\(record.title) 的 \(field) 是 \(limit)，更早的 Job 会连同 Pod 一起被删除")

@@ -11,7 +11,7 @@ extension Holds {
   ///   - pods: the workload's pods, oldest first.
   ///   - wait: a clause that ends the sentence, if one of the controller's rules makes it wait.
   ///   - sets: ReplicaSets that have not created all of their pods, and so block the workload.
-  mutating func count(
+  mutating func explainReplicas(
     _ pods: [Object<Pod>], of desired: Int32, wait: Text? = nil, by sets: [any Record] = []
   ) {
     let ready: [Object<Pod>] = pods.filter { $0.isActive && $0.isReady }
@@ -23,9 +23,9 @@ extension Holds {
           severity: .remark, evidence: [.yaml(record, shows: "replicas: 0")]))
     }
     guard ready.count < desired || wait != nil else {
-      settled = ready
+      readyPods = ready
       let restarted = ready.filter { $0.status.containerStatuses.contains { $0.restartCount > 0 } }
-      return parts = Array(restarted.suffix(2) + ready.prefix(1))
+      return faultSources = Array(restarted.suffix(2) + ready.prefix(1))
     }
     let unready = pods.filter(\.isBeingDeleted) + pods.filter { $0.isActive && !$0.isReady }
     add(
@@ -40,8 +40,9 @@ extension Holds {
   }
 
   /// Explains a Deployment's rollout. `limit` is `maxUnavailable` as a number of pods.
-  mutating func count(_ rollout: DeploymentController.Rollout, limit: Int32, _ cache: ClusterCache)
-  {
+  mutating func explainReplicas(
+    _ rollout: DeploymentController.Rollout, limit: Int32, _ cache: ClusterCache
+  ) {
     let old: [Object<Pod>] = rollout.old.flatMap { cache.managed(Pod.self, by: $0.uid) }
     let new: [Object<Pod>] = cache.managed(Pod.self, by: rollout.new?.uid ?? "")
     if rollout.deployment.spec.paused {
@@ -68,13 +69,16 @@ extension Holds {
     }
     let setsMissingPods: [Object<ReplicaSet>] = [rollout.new].compactMap { $0 }
       .filter { ($0.spec.replicas ?? 0) > new.count }
-    count(old.filter(\.isBeingDeleted) + new, of: rollout.replicas, wait: wait, by: setsMissingPods)
+    explainReplicas(
+      old.filter(\.isBeingDeleted) + new, of: rollout.replicas, wait: wait, by: setsMissingPods)
   }
 
   /// Explains why a StatefulSet keeps outdated pods or lacks ready ones.
   ///
   /// - Parameter pod: the pod that `OrderedReady` is waiting for.
-  mutating func count(_ state: StatefulSetController.Scene, waitingFor pod: Object<Pod>?) {
+  mutating func explainReplicas(
+    _ state: StatefulSetController.SyncState, waitingFor pod: Object<Pod>?
+  ) {
     let old = state.pods.filter { state.isOutdated($0.pod) }
     if state.set.spec.updateStrategy.type == "OnDelete" {
       explainOnDelete(old.map(\.pod))
@@ -112,12 +116,12 @@ extension Holds {
       )
     }
     let wait: Text? = pod.map { Text(", and waits for \($0.name)", "，正在等待 \($0.name)") }
-    count(state.pods.map(\.pod), of: state.set.spec.replicas ?? 1, wait: wait)
+    explainReplicas(state.pods.map(\.pod), of: state.set.spec.replicas ?? 1, wait: wait)
   }
 
   /// Explains a DaemonSet's unready pods and the nodes that have none. `hash` identifies the
   /// current revision.
-  mutating func count(_ set: Object<DaemonSet>, hash: String, _ cache: ClusterCache) {
+  mutating func explainReplicas(_ set: Object<DaemonSet>, hash: String, _ cache: ClusterCache) {
     let spec = set.spec.template.spec
     let pods = cache.managed(Pod.self, by: set.uid)
     if set.spec.updateStrategy.type == "OnDelete" {
@@ -125,10 +129,10 @@ extension Holds {
     }
     let desired = set.status.desiredNumberScheduled
     let covered = Set(pods.map(NodeFit.target))
-    count(pods, of: desired)
+    explainReplicas(pods, of: desired)
     let nodes = cache.all(Node.self).filter { !covered.contains($0.name) }
     for node in nodes where reasons.count < 8 {
-      guard let taint = DaemonPods.obstacles(to: spec, on: node)?.first else { continue }
+      guard let taint = DaemonPods.untoleratedTaints(to: spec, on: node)?.first else { continue }
       let isExpected: Bool = taint.key.contains("kubernetes.io/") || set.namespace == "kube-system"
       let legacyKey: String = "node-role.kubernetes.io/master"
       let isOutdated: Bool =
@@ -149,7 +153,7 @@ extension Holds {
           ]))
     }
     let unselectedNodes: [any Record] = nodes.filter {
-      DaemonPods.obstacles(to: spec, on: $0) == nil
+      DaemonPods.untoleratedTaints(to: spec, on: $0) == nil
     }
     guard let node = unselectedNodes.last else { return }
     let found: Mismatch? = Mismatch.labels(
@@ -187,7 +191,7 @@ extension Holds {
   }
 
   /// Explains why a Job has failed or has not completed.
-  mutating func count(_ state: JobController.Scene, _ cache: ClusterCache) {
+  mutating func explainReplicas(_ state: JobController.SyncState, _ cache: ClusterCache) {
     let cron: Object<CronJob>? = record.metadata.controller.flatMap {
       cache.get(CronJob.self, ObjectKey(record.namespace, $0.name))
     }
@@ -215,11 +219,11 @@ extension Holds {
             .yaml(source, shows: "activeDeadlineSeconds: \(seconds)"),
           ]), blockedBy: failed)
     }
-    if state.status.isFinished { return keepsPods(state) }
-    if state.isSuspended { return suspended() }
+    if state.status.isFinished { return explainRetainedPods(state) }
+    if state.isSuspended { return explainSuspension() }
     let blockers = state.active.filter { !$0.isReady } + (state.succeeded > 0 ? [] : failed)
     let done: String = "\(state.succeeded)/\(state.spec.completions ?? 1)"
-    parts = blockers.isEmpty ? Array(state.active.prefix(1)) : []
+    faultSources = blockers.isEmpty ? Array(state.active.prefix(1)) : []
     add(
       Reason(
         .init(record), .symptom,
@@ -231,7 +235,7 @@ extension Holds {
       blockedBy: blockers)
   }
 
-  mutating func suspended() {
+  mutating func explainSuspension() {
     add(
       Reason(
         .init(record), .applies(.field("spec.suspend")),
@@ -242,7 +246,9 @@ extension Holds {
 
   /// Explains a CronJob run that is skipped because `job` is active and `concurrencyPolicy` is
   /// Forbid.
-  mutating func forbid(_ cron: Object<CronJob>, _ job: Object<Job>, _ cache: ClusterCache) {
+  mutating func explainForbiddenRun(
+    _ cron: Object<CronJob>, _ job: Object<Job>, _ cache: ClusterCache
+  ) {
     let isOld: Bool = job.spec.template.spec != cron.spec.jobTemplate.spec.template.spec
     add(
       Reason(
@@ -257,11 +263,11 @@ extension Holds {
           .kubectl("get jobs", in: job.namespace, shows: job.name),
         ]), blockedBy: isOld ? [] : [job])
     stuck = isOld ? reasons.last.map { (cache.managed(Pod.self, by: job.uid), $0) } : nil
-    parts = []
+    faultSources = []
   }
 
   /// Reports a CronJob's next run, and a run that missed its starting deadline.
-  mutating func plan(_ cron: Object<CronJob>, _ schedule: CronSchedule, now: Int64) {
+  mutating func explainSchedule(_ cron: Object<CronJob>, _ schedule: CronSchedule, now: Int64) {
     let last: Time? = cron.status.lastScheduleTime ?? cron.metadata.creationTimestamp
     if let limit = cron.spec.startingDeadlineSeconds,
       let due = schedule.next(after: last?.unixSeconds ?? now), due +| limit < now

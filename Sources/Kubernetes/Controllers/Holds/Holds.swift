@@ -21,9 +21,9 @@ package struct Holds: Sendable {
   /// template.
   package var superseded: (records: [any Record], template: PodTemplate)?
   /// Dependents whose faults are reported for the object, even if it is in its desired state.
-  package var parts: [any Record] = []
+  package var faultSources: [any Record] = []
   /// A workload's pods, if they are all ready.
-  package var settled: [Object<Pod>] = []
+  package var readyPods: [Object<Pod>] = []
   /// The requests that the reconcile would have sent.
   package var requests: [Request] = []
 
@@ -48,7 +48,7 @@ extension ControllerManager {
   ///
   /// The dry run is skipped if the controller is disabled or has not seen the object's current
   /// generation.
-  package func holds(of record: any Record, _ metrics: MetricsAnswer, at now: Instant) -> Holds {
+  package func holds(of record: any Record, _ metrics: MetricsResponse, at now: Instant) -> Holds {
     var holds = Holds(record)
     for name in record.isBeingDeleted ? record.metadata.finalizers : [] { explain(name, &holds) }
     guard case .object(let kind, let key) = Reason.Subject(record), let name = Self.explained[kind],
@@ -70,10 +70,10 @@ extension ControllerManager {
     var blockers: [any Record] = []
     switch finalizer {
     case PersistentVolumeClaim.finalizer, PersistentVolume.finalizer: return
-    case "orphan", JobController.finalizer, BalancerController.finalizer,
+    case "orphan", JobController.finalizer, LoadBalancerController.finalizer,
       GKEIngressController.finalizer:
       break
-    case "foregroundDeletion": blockers = garbage.blockers(of: holds.record, cache)
+    case "foregroundDeletion": blockers = garbageCollector.blockers(of: holds.record, cache)
     case CustomResourceDefinition.finalizer:
       blockers = (Catalog.builtIn.count..<cache.kinds).flatMap {
         cache.table($0).sorted { $0.resource.groupResource == holds.record.name }
@@ -105,6 +105,6 @@ extension ControllerManager {
 extension Record {
   /// `kubectl VERB KIND/NAME`, for a fix.
   package func command(_ verb: String) -> String {
-    Evidence.kubectl("\(verb) \(resource.word)/\(name)", in: namespace).command
+    Evidence.kubectl("\(verb) \(resource.cliName)/\(name)", in: namespace).command
   }
 }

@@ -7,8 +7,8 @@ import Tree
 extension AutoscalerController {
   /// Returns the highest replica count that any metric proposes, with that metric's description.
   /// Returns nil if there is no proposal, or if a metric failed and the others would scale down.
-  static func measure(
-    _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, _ metrics: MetricsAnswer,
+  static func computeReplicas(
+    _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, _ metrics: MetricsResponse,
     _ status: inout AutoscalerStatus, _ context: inout Reconciliation
   ) -> (replicas: Int32, name: String)? {
     let now = Time(context.now)
@@ -21,7 +21,7 @@ extension AutoscalerController {
         current.append(found.status)
         if found.replicas > best?.replicas ?? -1 { best = (found.replicas, found.name) }
       } catch {
-        context.holds?.lacksMetrics(error, target.record, context.cache)
+        context.holds?.explainMissingMetrics(error, target.record, context.cache)
         let reason = "FailedGet\(spec.type)Metric"
         context.event(scaler, reason, error.message, isWarning: true)
         if problems.isEmpty {
@@ -60,7 +60,7 @@ extension AutoscalerController {
   /// Evaluates one metric. Returns its replica count, its description for messages, and its entry
   /// in `status.currentMetrics`.
   private static func proposal(
-    _ spec: MetricSpec, _ target: Target, _ metrics: MetricsAnswer, _ context: Reconciliation
+    _ spec: MetricSpec, _ target: Target, _ metrics: MetricsResponse, _ context: Reconciliation
   ) throws(ReplicaCalculator.Failure) -> (replicas: Int32, name: String, status: Value) {
     guard spec.type == "Resource" || spec.type == "ContainerResource" else {
       throw .init(

@@ -8,7 +8,7 @@ import Tree
 /// scales each target to the replica count that its metrics call for.
 struct AutoscalerController: Sendable {
   /// The recent recommendations and scaling actions of each autoscaler.
-  private var histories: [ObjectKey: ScalePace] = [:]
+  private var histories: [ObjectKey: ScalingHistory] = [:]
   /// The name and pod selector of each autoscaler that has read metrics, by namespace.
   private var selectors: [String: [(name: String, selector: Selector)]] = [:]
   /// `--horizontal-pod-autoscaler-sync-period`.
@@ -16,18 +16,18 @@ struct AutoscalerController: Sendable {
   /// `--horizontal-pod-autoscaler-downscale-stabilization`, in seconds.
   var downscaleWindow: Int64 = 300
 
-  mutating func reconcile(_ metrics: MetricsAnswer, _ context: inout Reconciliation) {
+  mutating func reconcile(_ metrics: MetricsResponse, _ context: inout Reconciliation) {
     guard let scaler = context.cache.get(HorizontalPodAutoscaler.self, context.key) else {
       histories[context.key] = nil
       return forget(context.key)
     }
-    context.again(after: syncPeriod)
+    context.requeue(after: syncPeriod)
     let now = Time(context.now)
     var status = scaler.status
     status.observedGeneration = scaler.metadata.generation == 0 ? nil : scaler.metadata.generation
     let target: Target
     do throws(Target.Failure) { target = try Target(of: scaler, context.cache) } catch {
-      context.holds?.lacksTarget(scaler.spec.scaleTargetRef.name, error, context.cache)
+      context.holds?.explainMissingTarget(scaler.spec.scaleTargetRef.name, error, context.cache)
       let message: String = error.message
       context.event(scaler, "FailedGetScale", message, isWarning: true)
       status.set(
@@ -40,7 +40,7 @@ struct AutoscalerController: Sendable {
       "the HPA controller was able to get the target's current scale", at: now)
     let current = target.replicas
     status.currentReplicas = current
-    histories[context.key, default: ScalePace()].begin(with: current, at: context.now)
+    histories[context.key, default: ScalingHistory()].begin(with: current, at: context.now)
     decide(scaler, target, metrics, &status, &context)
     if status.lastScaleTime != scaler.status.lastScaleTime {
       histories[context.key]?.note(change: status.desiredReplicas - current, at: context.now)
@@ -49,7 +49,7 @@ struct AutoscalerController: Sendable {
   }
 
   private mutating func decide(
-    _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, _ metrics: MetricsAnswer,
+    _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, _ metrics: MetricsResponse,
     _ status: inout AutoscalerStatus, _ context: inout Reconciliation
   ) {
     let minReplicas = scaler.spec.minReplicas ?? 1
@@ -98,10 +98,10 @@ struct AutoscalerController: Sendable {
       status.currentMetrics = []
       return status.set("ScalingActive", "False", "AmbiguousSelector", message, at: now)
     }
-    let measured = Self.measure(scaler, target, metrics, &status, &context)
+    let measured = Self.computeReplicas(scaler, target, metrics, &status, &context)
     guard let (wanted, name) = measured else { return }
     let size = limitedReplicas(wanted, scaler, target, &status, context.now)
-    context.holds?.size(wanted, scaler.spec, status, context.now)
+    context.holds?.explainRecommendation(wanted, scaler.spec, status, context.now)
     guard size != target.replicas else { return status.desiredReplicas = size }
     // As in horizontal.go, the reason describes this recommendation, even if an earlier one sets
     // the size.
@@ -153,7 +153,7 @@ struct AutoscalerController: Sendable {
     let down = behavior?.scaleDown?.stabilizationWindowSeconds.map { Int64($0) } ?? downscaleWindow
     // Without `behavior`, upstream uses the highest recommendation in the downscale window. Passing
     // `.max` as the current size has that effect.
-    let stabilized = histories[scaler.key, default: ScalePace()].stabilize(
+    let stabilized = histories[scaler.key, default: ScalingHistory()].stabilize(
       wanted, current: behavior == nil ? .max : target.replicas,
       up: Int64(behavior?.scaleUp?.stabilizationWindowSeconds ?? 0), down: down, at: instant)
     let now = Time(instant)
@@ -161,7 +161,7 @@ struct AutoscalerController: Sendable {
       "AbleToScale", "True", stabilized.finding.reason, stabilized.finding.message, at: now)
     let bounds = bounds(scaler, target, wanted: stabilized.replicas, instant)
     let size = min(max(stabilized.replicas, bounds.lower), bounds.upper)
-    let limit: ScalePace.Finding =
+    let limit: ScalingHistory.ConditionText =
       if size > stabilized.replicas { bounds.below } else if size < stabilized.replicas {
         bounds.above
       } else { Self.withinRange }
@@ -171,7 +171,7 @@ struct AutoscalerController: Sendable {
     return size
   }
 
-  private static let withinRange = ScalePace.Finding(
+  private static let withinRange = ScalingHistory.ConditionText(
     reason: "DesiredWithinRange", message: "the desired count is within the acceptable range")
 
   /// The range of replica counts allowed now. `below` and `above` give the ScalingLimited condition
@@ -179,10 +179,10 @@ struct AutoscalerController: Sendable {
   private struct Bounds {
     var lower: Int32
     var upper: Int32
-    var below = ScalePace.Finding(
+    var below = ScalingHistory.ConditionText(
       reason: "TooFewReplicas",
       message: "the desired replica count is less than the minimum replica count")
-    var above = ScalePace.Finding(
+    var above = ScalingHistory.ConditionText(
       reason: "TooManyReplicas",
       message: "the desired replica count is more than the maximum replica count")
   }
@@ -191,7 +191,7 @@ struct AutoscalerController: Sendable {
     _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, wanted: Int32, _ now: Instant
   ) -> Bounds {
     var bounds = Bounds(lower: scaler.spec.minReplicas ?? 1, upper: scaler.spec.maxReplicas)
-    let history = histories[scaler.key] ?? ScalePace()
+    let history = histories[scaler.key] ?? ScalingHistory()
     let current = target.replicas
     // Without scale-up rules, one step may reach twice the current size or four replicas, whichever
     // is more.
@@ -201,7 +201,7 @@ struct AutoscalerController: Sendable {
       ?? defaultScaleUpLimit
     if wanted > current || scaler.spec.behavior == nil, highest < bounds.upper {
       bounds.upper = highest
-      bounds.above = ScalePace.Finding(
+      bounds.above = ScalingHistory.ConditionText(
         reason: "ScaleUpLimit",
         message: "the desired replica count is increasing faster than the maximum scale rate")
     }
@@ -209,7 +209,7 @@ struct AutoscalerController: Sendable {
       let lowest = history.limit(rules, current: current, up: false, at: now)
       if lowest > bounds.lower {
         bounds.lower = lowest
-        bounds.below = ScalePace.Finding(
+        bounds.below = ScalingHistory.ConditionText(
           reason: "ScaleDownLimit",
           message: "the desired replica count is decreasing faster than the maximum scale rate")
       }
@@ -217,7 +217,7 @@ struct AutoscalerController: Sendable {
     return bounds
   }
 
-  /// Scales the target to `size`. `wanted` is the metrics' recommendation, or nil if the target was
+  /// Scales the target to `explainRecommendation`. `wanted` is the metrics' recommendation, or nil if the target was
   /// outside the replica bounds.
   private static func rescale(
     _ scaler: Object<HorizontalPodAutoscaler>, _ target: Target, to size: Int32,

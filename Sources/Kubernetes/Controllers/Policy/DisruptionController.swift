@@ -19,7 +19,7 @@ enum DisruptionController {
       // An evicted pod that has not been deleted after two minutes no longer counts as disrupted.
       if let since = evicted[pod.name], now.unixSeconds - since.unixSeconds < 120 {
         status.disruptedPods[pod.name] = since
-        context.again(after: .seconds(120 - (now.unixSeconds - since.unixSeconds)))
+        context.requeue(after: .seconds(120 - (now.unixSeconds - since.unixSeconds)))
       }
     }
     let healthy = Int32(
@@ -33,7 +33,7 @@ enum DisruptionController {
     status.disruptionsAllowed =
       expected.pods > 0 && healthy > expected.healthy ? healthy -| expected.healthy : 0
     status.observedGeneration = budget.metadata.generation
-    context.holds?.allowance(budget, pods, context.cache)
+    context.holds?.explainBudget(budget, pods, context.cache)
     let isAllowed = status.disruptionsAllowed > 0
     status.conditions.set(
       StandardCondition(

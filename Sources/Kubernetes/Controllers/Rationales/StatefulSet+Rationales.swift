@@ -1,7 +1,7 @@
 import ClusterAPI
 import Messages
 
-extension StatefulSetController.Scene {
+extension StatefulSetController.SyncState {
   /// Explains the creation of the pod with this ordinal.
   func creation(of ordinal: Int32) -> Rationale {
     Rationale(reason: { [set, waits = isOrdered && ordinal > first] in

@@ -37,7 +37,7 @@ extension Object where K == Pod {
   /// True if the pod blocks a claim's deletion (`podUsesPVC`). Any scheduled pod does, even a
   /// finished one. A pod stops blocking its ephemeral claims once it has shut down, because a
   /// foreground deletion of the pod waits for them.
-  func holds(_ claim: Object<PersistentVolumeClaim>) -> Bool {
+  func blocksDeletion(_ claim: Object<PersistentVolumeClaim>) -> Bool {
     if spec.nodeName.isEmpty { return false }
     if spec.volumes.contains(where: { $0.persistentVolumeClaim?.claimName == claim.name }) {
       return true

@@ -15,7 +15,7 @@ extension VolumeBinder {
     let className: String = claim.spec.storageClassName ?? ""
     let users: [Object<Pod>] = pods(using: claim.key, cache)
     if claim.metadata.isBeingDeleted {
-      return users.filter { $0.holds(claim) }.prefix(1).map { pod in
+      return users.filter { $0.blocksDeletion(claim) }.prefix(1).map { pod in
         Reason(
           .init(claim), .taken(Setting(claim), by: Setting(pod)),
           Text(
@@ -78,7 +78,9 @@ extension VolumeBinder {
       if let misassigned = taken.prefix(10).compactMap({ misassignment(claim, $0, cache) }).first {
         return [misassigned] + (nearest ?? [])
       }
-      if nearest == nil, let reason = taken.first.flatMap(owner(of:)) { return [reason] }
+      if nearest == nil, let reason = taken.first.flatMap(reservationReason(of:)) {
+        return [reason]
+      }
     }
     if nearest?.isEmpty != true, isStatic {
       let noVolume = Reason(
@@ -172,7 +174,7 @@ extension VolumeBinder {
   }
 
   /// Why a volume that has a `claimRef` is not available to other claims.
-  func owner(of volume: Object<PersistentVolume>) -> Reason? {
+  func reservationReason(of volume: Object<PersistentVolume>) -> Reason? {
     guard let owner = volume.spec.claimRef.map({ $0.namespace + "/" + $0.name }) else { return nil }
     let isBound = volume.status.phase == "Bound"
     let isTerminating = volume.metadata.isBeingDeleted
@@ -201,7 +203,7 @@ extension VolumeBinder {
     // A reservation by name does not bring back a lost claim.
     let isReservedForClaim: Bool = isReserved(volume, for: claim) && claim.status.phase != "Lost"
     return VolumeRequirement.allCases.compactMap { $0.reason(claim, volume) }
-      + (isReservedForClaim ? [] : owner(of: volume).map { [$0] } ?? [])
+      + (isReservedForClaim ? [] : reservationReason(of: volume).map { [$0] } ?? [])
   }
 }
 
@@ -222,7 +224,7 @@ extension ControllerManager {
       ]
     }
     guard let volume = record as? Object<PersistentVolume> else { return [] }
-    guard var reason = volumes.owner(of: volume) else {
+    guard var reason = volumes.reservationReason(of: volume) else {
       // A free volume is explained by the conflicts of the claims for which it was the closest
       // match.
       let claims = cache.table(Catalog.claims).records.prefix(20)

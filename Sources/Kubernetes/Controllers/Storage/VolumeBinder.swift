@@ -116,7 +116,9 @@ package struct VolumeBinder: Sendable {
   /// (`pkg/controller/volume/pvcprotection`).
   private func protect(_ claim: Claim, _ context: inout Reconciliation) {
     let isDeleted: Bool = claim.metadata.isBeingDeleted
-    if isDeleted, pods(using: claim.key, context.cache).contains(where: { $0.holds(claim) }) {
+    if isDeleted,
+      pods(using: claim.key, context.cache).contains(where: { $0.blocksDeletion(claim) })
+    {
       return
     }
     context.setFinalizer(
@@ -157,7 +159,7 @@ package struct VolumeBinder: Sendable {
   ) {
     if volume.spec.claimRef != nil, !isReserved(volume, for: claim) {
       guard claim.status.phase == "Pending" else { return }
-      context.again(after: .seconds(15))
+      context.requeue(after: .seconds(15))
       return context.event(
         claim, "FailedBinding", "volume \(quoted(volume.name)) already bound to a different claim.",
         isWarning: true)
@@ -165,7 +167,7 @@ package struct VolumeBinder: Sendable {
     if volume.spec.claimRef == nil, claim.status.phase == "Pending",
       let cause = mismatch(claim, volume)
     {
-      context.again(after: .seconds(15))
+      context.requeue(after: .seconds(15))
       return context.event(
         claim, "VolumeMismatch", "Cannot bind to requested volume \(quoted(volume.name)): \(cause)",
         isWarning: true)
@@ -287,7 +289,7 @@ package struct VolumeBinder: Sendable {
   private func reportPending(
     _ claim: Object<PersistentVolumeClaim>, _ context: inout Reconciliation
   ) {
-    context.again(after: .seconds(15))
+    context.requeue(after: .seconds(15))
     let name = claim.spec.storageClassName ?? ""
     guard !name.isEmpty else {
       return context.event(

@@ -14,13 +14,13 @@ enum CronJobController {
     clearHistory(cron, jobs, &context)
     var status = cron.status
     updateActiveList(cron, jobs, &status, &context)
-    context.holds?.parts = Array(jobs.suffix(1))
+    context.holds?.faultSources = Array(jobs.suffix(1))
     context.holds?.superseded = (
       jobs.filter {
         $0.status.hasFailed && isOutdated($0.spec, cron.spec.jobTemplate.spec)
       }, cron.spec.jobTemplate.spec.template
     )
-    if cron.spec.suspend == true { context.holds?.suspended() }
+    if cron.spec.suspend == true { context.holds?.explainSuspension() }
     if !cron.metadata.isBeingDeleted, cron.spec.suspend != true {
       startDueJob(cron, jobs, &status, &context)
     }
@@ -47,7 +47,7 @@ enum CronJobController {
           ($0.status.startTime?.unixSeconds ?? 0) < ($1.status.startTime?.unixSeconds ?? 0)
         }
       if ended.count >= limit, cron.status.lastScheduleTime != nil {
-        context.holds?.limitsHistory(field, to: limit)
+        context.holds?.explainHistoryLimit(field, to: limit)
       }
       for job in ended.dropLast(Int(max(0, limit))) {
         context.delete(job, kind: Catalog.jobs, propagation: .background)
@@ -111,8 +111,8 @@ enum CronJobController {
   ) {
     guard let schedule = schedule(of: cron, &context) else { return }
     let now = context.now.unixSeconds
-    if let next = schedule.next(after: now) { context.again(after: .seconds(next - now)) }
-    context.holds?.plan(cron, schedule, now: now)
+    if let next = schedule.next(after: now) { context.requeue(after: .seconds(next - now)) }
+    context.holds?.explainSchedule(cron, schedule, now: now)
     guard let due = due(cron, schedule, now, &context) else { return }
     if let deadline = cron.spec.startingDeadlineSeconds, due +| deadline < now {
       context.event(
@@ -129,7 +129,7 @@ enum CronJobController {
     }
     let running = jobs.filter { !$0.status.isFinished && isScheduled($0, by: cron) }
     if cron.spec.concurrencyPolicy == "Forbid", let active = running.first {
-      context.holds?.forbid(cron, active, context.cache)
+      context.holds?.explainForbiddenRun(cron, active, context.cache)
       context.event(
         cron, "JobAlreadyActive",
         "Not starting job because prior execution is running and concurrency policy is Forbid")
@@ -218,7 +218,7 @@ enum CronJobController {
     return Object(metadata, job)
   }
 
-  static func answered(
+  static func handleResponse(
     _ request: Request, _ response: Response, _ key: ObjectKey, _ cache: ClusterCache
   ) -> [EventDraft] {
     guard request.kind == Catalog.jobs, request.verb == .create,
@@ -250,7 +250,7 @@ enum TTLAfterFinishedController {
       job.status.completionTime ?? job.status.condition("Failed")?.lastTransitionTime
       ?? Time(context.now)
     let secondsLeft = end.unixSeconds +| Int64(lifetime) -| context.now.unixSeconds
-    if secondsLeft > 0 { return context.again(after: .seconds(secondsLeft)) }
+    if secondsLeft > 0 { return context.requeue(after: .seconds(secondsLeft)) }
     context.delete(job, kind: Catalog.jobs, propagation: .foreground)
     context.because(
       Text(

@@ -41,7 +41,7 @@ struct DaemonFleet: Sendable {
   /// Nodes whose pod may have an old template, in update order.
   private var toUpdate = Deque<String>()
   /// The number of pods with each revision hash, including the current one.
-  private(set) var oldHashes: [String: Int] = [:]
+  private(set) var podCountsByHash: [String: Int] = [:]
   /// Nodes whose pod is ready and not yet available.
   private var awaitingAvailability: [String] = []
   private(set) var tally = Tally()
@@ -90,8 +90,8 @@ struct DaemonFleet: Sendable {
 
   private mutating func count(_ pod: Object<Pod>, sign: Int) {
     let hash = pod.metadata.labels[Revisions.label] ?? ""
-    let count = (oldHashes[hash] ?? 0) + sign
-    oldHashes[hash] = count > 0 ? count : nil
+    let count = (podCountsByHash[hash] ?? 0) + sign
+    podCountsByHash[hash] = count > 0 ? count : nil
   }
 
   /// Marks the nodes that are waiting for availability, or every node if the template or
@@ -122,7 +122,7 @@ struct DaemonFleet: Sendable {
       marked.remove(name)
       visit(name, set, hash, &context)
     }
-    if !awaitingAvailability.isEmpty { context.again(after: .seconds(1)) }
+    if !awaitingAvailability.isEmpty { context.requeue(after: .seconds(1)) }
     return names
   }
 

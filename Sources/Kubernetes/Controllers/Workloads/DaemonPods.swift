@@ -7,7 +7,7 @@ enum DaemonPods {
   /// Decides whether a pod should run on a node, and whether an existing one may stay
   /// (`NodeShouldRunDaemonPod`).
   static func verdict(_ set: Object<DaemonSet>, _ node: Object<Node>) -> (run: Bool, stay: Bool) {
-    guard let taints = obstacles(to: set.spec.template.spec, on: node) else {
+    guard let taints = untoleratedTaints(to: set.spec.template.spec, on: node) else {
       return (false, false)
     }
     return (taints.isEmpty, !taints.contains { $0.effect == "NoExecute" })
@@ -15,7 +15,7 @@ enum DaemonPods {
 
   /// The untolerated taints that keep a daemon pod off a node; nil if the pod's node name, selector
   /// or affinity excludes the node.
-  static func obstacles(to spec: PodSpec, on node: Object<Node>) -> [Taint]? {
+  static func untoleratedTaints(to spec: PodSpec, on node: Object<Node>) -> [Taint]? {
     guard ["", node.name].contains(spec.nodeName), NodeFit.fits(spec, node) else { return nil }
     let tolerations = tolerations(of: spec)
     let taints = node.spec.taints + (node.spec.unschedulable ? [unschedulable] : [])

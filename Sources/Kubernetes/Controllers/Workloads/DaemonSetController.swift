@@ -46,7 +46,7 @@ package struct DaemonSetController: Sendable {
 
   /// Returns the events for a response. After a failed request, marks the pod's node so that the
   /// retry visits it.
-  mutating func answered(
+  mutating func handleResponse(
     _ request: Request, _ response: Response, _ key: ObjectKey, _ cache: ClusterCache
   ) -> [EventDraft] {
     guard request.kind == Catalog.pods, let owner = cache.get(DaemonSet.self, key) else {
@@ -82,14 +82,14 @@ package struct DaemonSetController: Sendable {
         set, set.spec.template, collisions: set.status.collisionCount, revisions, &context)
     else { return }
     let hash = revision.metadata.labels[Revisions.label] ?? ""
-    context.holds?.count(set, hash: hash, context.cache)
+    context.holds?.explainReplicas(set, hash: hash, context.cache)
     fleet.adjust(to: set, hash: hash, context.cache)
     // Drop the stored copy, so that the writes below do not copy the fleet's storage.
     fleets[set.uid] = nil
     let changed: [String] = fleet.visit(set, hash: hash, &context)
     fleet.roll(set, hash: hash, changed: changed, &context)
     fleets[set.uid] = fleet
-    let inUse = fleet.oldHashes
+    let inUse = fleet.podCountsByHash
     Revisions.prune(
       revisions, limit: set.spec.revisionHistoryLimit ?? 10,
       inUse: { $0.uid == revision.uid || inUse[$0.metadata.labels[Revisions.label] ?? ""] != nil },

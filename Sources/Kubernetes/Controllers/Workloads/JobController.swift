@@ -9,7 +9,7 @@ enum JobController {
   static let finalizer = "batch.kubernetes.io/job-tracking"
 
   /// A Job and its pods as the cache shows them, with the status that is to be written.
-  struct Scene {
+  struct SyncState {
     let job: Object<Job>
     let pods: [Object<Pod>]
     var status: JobStatus
@@ -33,10 +33,10 @@ enum JobController {
     else {
       return
     }
-    var state = Scene(
+    var state = SyncState(
       job: job, pods: context.cache.managed(Pod.self, by: job.uid), status: job.status,
       now: context.now)
-    context.holds?.count(state, context.cache)
+    context.holds?.explainReplicas(state, context.cache)
     if job.status.isFinished {
       // Pods that terminate after the Job has finished must still lose their finalizer.
       JobTracking.track(&state, &context)
@@ -52,7 +52,7 @@ enum JobController {
     writeStatus(state, &context)
   }
 
-  private static func advance(_ state: inout Scene, _ context: inout Reconciliation) {
+  private static func advance(_ state: inout SyncState, _ context: inout Reconciliation) {
     if let rule = state.metSuccessRule, state.status.condition("FailureTarget") == nil {
       return complete(&state, "SuccessPolicy", "Matched rules at index \(rule)", &context)
     }
@@ -71,14 +71,14 @@ enum JobController {
     }
     JobPods.manage(state, &context)
     if let deadline = state.spec.activeDeadlineSeconds, let start = state.status.startTime {
-      context.again(
+      context.requeue(
         after: .seconds(max(0, start.unixSeconds +| deadline -| context.now.unixSeconds)))
     }
   }
 
   // MARK: Failure and completion
 
-  private static func failure(of state: Scene) -> (reason: String, message: String)? {
+  private static func failure(of state: SyncState) -> (reason: String, message: String)? {
     if let condition = state.status.condition("FailureTarget"), condition.status == "True" {
       return (condition.reason, condition.message)
     }
@@ -101,7 +101,7 @@ enum JobController {
     return nil
   }
 
-  private static func isComplete(_ state: Scene) -> Bool {
+  private static func isComplete(_ state: SyncState) -> Bool {
     guard let completions = state.spec.completions else {
       return state.succeeded > 0 && state.active.isEmpty
     }
@@ -111,7 +111,7 @@ enum JobController {
   /// Sets FailureTarget and deletes the active pods. Failed follows once no pod is active or
   /// uncounted.
   private static func fail(
-    _ state: inout Scene, _ failure: (reason: String, message: String),
+    _ state: inout SyncState, _ failure: (reason: String, message: String),
     _ context: inout Reconciliation
   ) {
     let time = Time(context.now)
@@ -130,7 +130,7 @@ enum JobController {
   /// Sets SuccessCriteriaMet and deletes the active pods. Complete follows once no pod is active or
   /// uncounted.
   private static func complete(
-    _ state: inout Scene, _ reason: String, _ message: String, _ context: inout Reconciliation
+    _ state: inout SyncState, _ reason: String, _ message: String, _ context: inout Reconciliation
   ) {
     let time = Time(context.now)
     state.status.set("SuccessCriteriaMet", "True", reason, message, at: time)
@@ -142,7 +142,7 @@ enum JobController {
     context.event(state.job, "Completed", "Job completed")
   }
 
-  private static func suspendOrResume(_ state: inout Scene, _ context: inout Reconciliation) {
+  private static func suspendOrResume(_ state: inout SyncState, _ context: inout Reconciliation) {
     let time = Time(context.now)
     let existing = state.status.condition("Suspended")
     if state.isSuspended, existing?.status != "True" {
@@ -158,7 +158,7 @@ enum JobController {
 
   // MARK: Status
 
-  private static func countActive(_ state: inout Scene) {
+  private static func countActive(_ state: inout SyncState) {
     let active = state.active
     state.status.active = Int32(active.count)
     state.status.ready = Int32(active.filter { $0.status.isReady }.count)
@@ -167,11 +167,11 @@ enum JobController {
     if state.status.isFinished { state.status.active = 0 }
   }
 
-  private static func writeStatus(_ state: Scene, _ context: inout Reconciliation) {
+  private static func writeStatus(_ state: SyncState, _ context: inout Reconciliation) {
     context.updateStatus(of: state.job, \.status, to: state.status)
   }
 
-  static func answered(
+  static func handleResponse(
     _ request: Request, _ response: Response, _ key: ObjectKey, _ cache: ClusterCache
   ) -> [EventDraft] {
     guard request.kind == Catalog.pods, let job = cache.get(Job.self, key) else { return [] }

@@ -12,7 +12,7 @@ enum JobPods {
     pod.metadata.annotations[indexAnnotation].flatMap { Int32($0) }
   }
 
-  static func manage(_ state: JobController.Scene, _ context: inout Reconciliation) {
+  static func manage(_ state: JobController.SyncState, _ context: inout Reconciliation) {
     let active = Int32(state.active.count)
     let desiredActive = desiredActivePods(state)
     if active > desiredActive {
@@ -40,7 +40,7 @@ enum JobPods {
     guard missing > 0 else { return }
     let isPerIndex = state.spec.backoffLimitPerIndex != nil
     let delay = isPerIndex ? 0 : backOff(state.pods, state)
-    if delay > 0 { return context.again(after: .seconds(delay)) }
+    if delay > 0 { return context.requeue(after: .seconds(delay)) }
     let rationale = Rationale(reason: {
       [job = state.job, succeeded = state.succeeded, failed = state.failed] in
       let done: String = "\(succeeded)/\(job.spec.completions ?? 1)"
@@ -59,7 +59,7 @@ enum JobPods {
         let indexDelay =
           isPerIndex ? backOff(state.pods.filter { Self.index(of: $0) == index }, state) : 0
         if indexDelay > 0 {
-          context.again(after: .seconds(indexDelay))
+          context.requeue(after: .seconds(indexDelay))
         } else {
           context.create(pod(of: state.job, index: index))
           context.explain(rationale)
@@ -76,7 +76,7 @@ enum JobPods {
       "\(state.job.name) 有 \(active)/\(desiredActive) 个活动的 Pod，再创建 \(missing) 个。")
   }
 
-  private static func desiredActivePods(_ state: JobController.Scene) -> Int32 {
+  private static func desiredActivePods(_ state: JobController.SyncState) -> Int32 {
     let parallelism = state.spec.parallelism ?? 1
     guard let completions = state.spec.completions else {
       // Without `completions`, the Job is a work queue, which creates no more pods after the first
@@ -89,7 +89,7 @@ enum JobPods {
 
   /// The seconds left before a failed pod may be replaced. The backoff starts at 10 seconds and
   /// doubles with each consecutive failure, up to ten minutes.
-  private static func backOff(_ pods: [Object<Pod>], _ state: JobController.Scene) -> Int64 {
+  private static func backOff(_ pods: [Object<Pod>], _ state: JobController.SyncState) -> Int64 {
     let ends = pods.compactMap { pod -> (hasFailed: Bool, at: Int64)? in
       guard pod.body.isTerminal else { return nil }
       let finished = pod.status.containerStatuses.compactMap {
@@ -105,7 +105,7 @@ enum JobPods {
 
   /// The lowest `count` completion indexes that have not succeeded or failed and have no active
   /// pod.
-  private static func freeIndexes(_ state: JobController.Scene, _ count: Int32) -> [Int32] {
+  private static func freeIndexes(_ state: JobController.SyncState, _ count: Int32) -> [Int32] {
     let done = Set(IndexRanges.parse(state.status.completedIndexes) + state.failedIndexes)
     let taken = state.active.compactMap(index)
     let all = 0..<(state.spec.completions ?? 0)

@@ -4,7 +4,7 @@ import Tree
 
 // A Job's own rules for failure and success (`pod_failure_policy.go`, `indexed_job_utils.go`,
 // `success_policy.go`).
-extension JobController.Scene {
+extension JobController.SyncState {
   /// The action of the first `podFailurePolicy` rule that a failed pod matches, with the message
   /// for the Job's condition.
   func rule(for pod: Object<Pod>) -> (action: String, message: String)? {

@@ -7,7 +7,7 @@ enum JobTracking {
   /// Advances each terminated pod by one of three steps: its UID is added to
   /// `uncountedTerminatedPods`, its finalizer is removed, and it moves from that list to the
   /// counters.
-  static func track(_ state: inout JobController.Scene, _ context: inout Reconciliation) {
+  static func track(_ state: inout JobController.SyncState, _ context: inout Reconciliation) {
     var uncounted = state.status.uncountedTerminatedPods ?? UncountedPods()
     let written = state.job.status.uncountedTerminatedPods ?? UncountedPods()
     for pod in state.pods where pod.metadata.finalizers.contains(JobController.finalizer) {
@@ -36,7 +36,7 @@ enum JobTracking {
 
   /// True if a pod counts as failed. That includes a deleted pod that is unscheduled, so that no
   /// kubelet will terminate it, or that the Job replaces at once.
-  private static func isPodFailed(_ pod: Object<Pod>, in state: JobController.Scene) -> Bool {
+  private static func isPodFailed(_ pod: Object<Pod>, in state: JobController.SyncState) -> Bool {
     pod.status.phase == "Failed"
       || pod.isBeingDeleted
         && (pod.spec.nodeName.isEmpty || state.spec.podReplacementPolicy != "Failed")
@@ -61,7 +61,7 @@ enum JobTracking {
   }
 
   /// Records the completed indexes, as `0-2,5`.
-  private static func recordIndexes(_ state: inout JobController.Scene) {
+  private static func recordIndexes(_ state: inout JobController.SyncState) {
     var done = IndexRanges.parse(state.status.completedIndexes)
     for pod in state.pods where pod.status.phase == "Succeeded" {
       if let index = JobPods.index(of: pod), !done.contains(index) { done.append(index) }

@@ -9,7 +9,7 @@ import Tree
 enum StatefulSetController {
   /// A StatefulSet with its pods, sorted by ordinal. `current` is the revision before a rollout,
   /// and `update` is the revision of the latest template.
-  struct Scene {
+  struct SyncState {
     let set: Object<StatefulSet>
     let current: Object<ControllerRevision>
     let update: Object<ControllerRevision>
@@ -53,7 +53,7 @@ enum StatefulSetController {
         set, set.spec.template, collisions: set.status.collisionCount, revisions, &context)
     else { return }
     let current = revisions.first { $0.name == set.status.currentRevision } ?? update
-    let state = Scene(
+    let state = SyncState(
       set: set, current: current, update: update, pods: pods(of: set, context.cache))
     let earlierRequestCount = context.requests.count
     manage(state, &context)
@@ -98,11 +98,11 @@ enum StatefulSetController {
 
   // MARK: Pods
 
-  private static func manage(_ state: Scene, _ context: inout Reconciliation) {
+  private static func manage(_ state: SyncState, _ context: inout Reconciliation) {
     var awaited: Object<Pod>?
     let isScaledUp: Bool = scaleUp(state, &awaited, &context)
-    context.holds?.count(state, waitingFor: awaited)
-    context.holds?.keepsClaims(state, context.cache)
+    context.holds?.explainReplicas(state, waitingFor: awaited)
+    context.holds?.explainRetainedClaims(state, context.cache)
     guard isScaledUp, scaleDown(state, &context) else { return }
     guard state.set.spec.updateStrategy.type == "RollingUpdate" else { return }
     roll(state, &context)
@@ -116,7 +116,7 @@ enum StatefulSetController {
   ///
   /// - Parameter awaited: set to the pod that `OrderedReady` is waiting for, if any.
   private static func scaleUp(
-    _ state: Scene, _ awaited: inout Object<Pod>?, _ context: inout Reconciliation
+    _ state: SyncState, _ awaited: inout Object<Pod>?, _ context: inout Reconciliation
   ) -> Bool {
     guard state.first <= state.last else { return true }
     var created = 0
@@ -146,7 +146,7 @@ enum StatefulSetController {
   }
 
   private static func replace(
-    _ pod: Object<Pod>, _ state: Scene, _ context: inout Reconciliation
+    _ pod: Object<Pod>, _ state: SyncState, _ context: inout Reconciliation
   ) {
     let set = state.set
     let hasFailed = pod.status.phase == "Failed"
@@ -159,7 +159,7 @@ enum StatefulSetController {
 
   /// Deletes the pods outside the desired ordinals, highest first. Returns false if the reconcile
   /// must stop and wait.
-  private static func scaleDown(_ state: Scene, _ context: inout Reconciliation) -> Bool {
+  private static func scaleDown(_ state: SyncState, _ context: inout Reconciliation) -> Bool {
     let condemned = state.pods.filter { $0.ordinal > state.last || $0.ordinal < state.first }
     for (ordinal, pod) in condemned.reversed() {
       if pod.metadata.isBeingDeleted {
@@ -175,7 +175,7 @@ enum StatefulSetController {
 
   /// Deletes the outdated pod with the highest ordinal at or above the partition, once all higher
   /// pods are available.
-  private static func roll(_ state: Scene, _ context: inout Reconciliation) {
+  private static func roll(_ state: SyncState, _ context: inout Reconciliation) {
     let lowest = max(state.first, state.first +| state.partition)
     guard lowest <= state.last else { return }
     for ordinal in (lowest...state.last).reversed() {
@@ -195,21 +195,22 @@ enum StatefulSetController {
     }
   }
 
-  private static func create(_ ordinal: Int32, _ state: Scene, _ context: inout Reconciliation) {
+  private static func create(_ ordinal: Int32, _ state: SyncState, _ context: inout Reconciliation)
+  {
     let usesOld =
       state.set.spec.updateStrategy.type == "RollingUpdate"
       && ordinal < state.first +| state.partition
     let revision = usesOld ? state.current : state.update
     let template = Revisions.template(of: revision.body) ?? state.set.spec.template
     createMissingClaims(ordinal, state, &context)
-    context.create(NumberedPods.pod(of: state.set, ordinal, template, revision: revision.name))
+    context.create(StatefulSetPods.pod(of: state.set, ordinal, template, revision: revision.name))
     context.explain(state.creation(of: ordinal))
   }
 
   private static func createMissingClaims(
-    _ ordinal: Int32, _ state: Scene, _ context: inout Reconciliation
+    _ ordinal: Int32, _ state: SyncState, _ context: inout Reconciliation
   ) {
-    for claim in NumberedPods.claims(of: state.set, ordinal)
+    for claim in StatefulSetPods.claims(of: state.set, ordinal)
     where context.cache.get(PersistentVolumeClaim.self, claim.key) == nil {
       context.create(claim)
       context.because(
@@ -221,7 +222,7 @@ enum StatefulSetController {
 
   // MARK: Status
 
-  private static func writeStatus(_ state: Scene, _ context: inout Reconciliation) {
+  private static func writeStatus(_ state: SyncState, _ context: inout Reconciliation) {
     let set = state.set
     var status = set.status
     let nonTerminal = state.pods.filter { !$0.pod.body.isTerminal }.map(\.pod)
@@ -251,17 +252,17 @@ enum StatefulSetController {
     context.updateStatus(of: set, \.status, to: status)
   }
 
-  private static func waitForAvailability(_ state: Scene, _ context: inout Reconciliation) {
+  private static func waitForAvailability(_ state: SyncState, _ context: inout Reconciliation) {
     guard state.set.spec.minReadySeconds > 0 else { return }
     let waits = state.pods.compactMap {
       $0.pod.secondsToAvailable(state.set.spec.minReadySeconds, now: context.now.unixSeconds)
     }.filter { $0 > 0 }
-    if let next = waits.min() { context.again(after: .seconds(next)) }
+    if let next = waits.min() { context.requeue(after: .seconds(next)) }
   }
 
   // MARK: Events
 
-  static func answered(
+  static func handleResponse(
     _ request: Request, _ response: Response, _ key: ObjectKey, _ cache: ClusterCache
   ) -> [EventDraft] {
     guard let set = cache.get(StatefulSet.self, key),
@@ -273,7 +274,7 @@ enum StatefulSetController {
     let name = bodyName(request)
     let subject =
       isPod
-      ? "Pod \(name)" : "Claim \(name) Pod \(NumberedPods.podName(ofClaim: name, set.name))"
+      ? "Pod \(name)" : "Claim \(name) Pod \(StatefulSetPods.podName(ofClaim: name, set.name))"
     var draft = EventDraft(
       object: set,
       reason: request.verb == .create ? "SuccessfulCreate" : "SuccessfulDelete",

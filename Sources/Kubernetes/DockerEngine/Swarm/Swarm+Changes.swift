@@ -149,8 +149,8 @@ extension Swarm {
     guard let index = service(name) else { return missing("service", name) }
     let id = services.remove(at: index).id
     for task in tasks.indices where tasks[task].service == id {
-      tasks[task].wanted = .remove
-      if !tasks[task].container.isEmpty, !tasks[task].state.isOver {
+      tasks[task].desiredState = .remove
+      if !tasks[task].container.isEmpty, !tasks[task].state.isTerminal {
         effects.append(.stop(task: tasks[task].id))
       }
     }

@@ -35,7 +35,7 @@ extension Swarm {
     for index in live(service) {
       let task = tasks[index]
       let isLost = !task.node.isEmpty && !isUsable(task.node)
-      guard task.state.isOver || isLost else { continue }
+      guard task.state.isTerminal || isLost else { continue }
       noteFailure(of: task, service.id)
       end(index, as: .shutdown, &effects)
       let restart = service.spec.template.restart
@@ -59,11 +59,11 @@ extension Swarm {
   private mutating func end(
     _ index: Int, as desiredState: SwarmTask.State, _ effects: inout [SwarmEffect]
   ) {
-    tasks[index].wanted = desiredState
-    if !tasks[index].container.isEmpty, !tasks[index].state.isOver {
+    tasks[index].desiredState = desiredState
+    if !tasks[index].container.isEmpty, !tasks[index].state.isTerminal {
       effects.append(.stop(task: tasks[index].id))
     } else if tasks[index].container.isEmpty {
-      tasks[index].state = tasks[index].state.isOver ? tasks[index].state : .shutdown
+      tasks[index].state = tasks[index].state.isTerminal ? tasks[index].state : .shutdown
     }
   }
 
@@ -75,7 +75,7 @@ extension Swarm {
       id: newID(), service: service.id, slot: slot, template: service.spec.template, since: now,
       created: now)
     task.node = node
-    task.wanted = .ready
+    task.desiredState = .ready
     task.notBefore = notBefore
     tasks.append(task)
     if notBefore > now { effects.append(.wake(.begin(task: task.id), after: notBefore - now)) }
@@ -111,11 +111,11 @@ extension Swarm {
       // Earlier tasks of the same slot are removed too.
       for index in tasks.indices
       where tasks[index].service == service.id && tasks[index].slot == spread[fullest].slot {
-        tasks[index].wanted = .remove
+        tasks[index].desiredState = .remove
       }
     }
     // A slot stays taken when its task has finished and needs no replacement.
-    let taken = tasks.filter { $0.service == service.id && $0.wanted != .remove }.map(\.slot)
+    let taken = tasks.filter { $0.service == service.id && $0.desiredState != .remove }.map(\.slot)
     let usedSlots = Set(taken)
     var slot = 1
     var missing = replicas - usedSlots.count
@@ -250,14 +250,14 @@ extension Swarm {
   /// Starts a task whose restart delay has passed and whose predecessor has ended.
   private mutating func begin(_ index: Int, at now: Instant, _ effects: inout [SwarmEffect]) {
     let task = tasks[index]
-    guard task.wanted == .ready, now >= task.notBefore else { return }
+    guard task.desiredState == .ready, now >= task.notBefore else { return }
     let isAlone = !tasks.contains { other in
       other.id != task.id && other.service == task.service && other.slot == task.slot
         && (task.slot > 0 || other.node == task.node) && other.state == .running
         && isUsable(other.node)
     }
     guard isAlone, task.state == .ready else { return }
-    tasks[index].wanted = .running
+    tasks[index].desiredState = .running
     move(index, to: .starting, at: now)
     effects.append(.run(task: task.id))
   }
@@ -274,12 +274,12 @@ extension Swarm {
     var kept: [SwarmTask] = []
     for task in tasks.reversed() {
       let isGone = !services.contains { $0.id == task.service }
-      let isOver = task.state.isOver || task.container.isEmpty
+      let isOver = task.state.isTerminal || task.container.isEmpty
       let before = kept.count {
         $0.service == task.service && $0.slot == task.slot && !$0.isWanted
           && (task.slot > 0 || $0.node == task.node)
       }
-      if !task.isWanted, isOver, task.wanted == .remove || isGone || before >= 5 {
+      if !task.isWanted, isOver, task.desiredState == .remove || isGone || before >= 5 {
         if !task.container.isEmpty {
           effects.append(.forget(container: task.container, node: task.node))
         }

@@ -86,7 +86,7 @@ package struct SwarmNode: Hashable, Sendable {
   package internal(set) var labels = StringMap()
   package let joined: Instant
   /// The time of the node's last heartbeat.
-  var seen: Instant
+  var lastHeartbeat: Instant
   /// True if the node has left the swarm but has not been removed from the managers' list.
   private(set) var hasLeft = false
 
@@ -96,7 +96,7 @@ package struct SwarmNode: Hashable, Sendable {
 /// The template of a service's tasks. Any change replaces all of them.
 package struct SwarmTemplate: Hashable, Sendable {
   /// Image, command, variables, mounts and limits.
-  package var order = DockerCreateOptions()
+  package var createOptions = DockerCreateOptions()
   package var ports: [DockerPort] = []
   /// Networks of the swarm, by name.
   package var networks: [String] = []
@@ -167,7 +167,7 @@ package struct SwarmTask: Hashable, Sendable {
     case rejected, remove
 
     /// True for the states after `running`.
-    package var isOver: Bool { (Self.allCases.firstIndex(of: self) ?? 0) > 6 }
+    package var isTerminal: Bool { (Self.allCases.firstIndex(of: self) ?? 0) > 6 }
   }
 
   package let id: String
@@ -177,7 +177,7 @@ package struct SwarmTask: Hashable, Sendable {
   package internal(set) var node = ""
   package let template: SwarmTemplate
   /// The desired state.
-  package internal(set) var wanted = State.running
+  package internal(set) var desiredState = State.running
   /// The earliest start time, which implements the restart delay.
   var notBefore = Instant.zero
   package internal(set) var state = State.new
@@ -188,5 +188,5 @@ package struct SwarmTask: Hashable, Sendable {
   package internal(set) var container = ""
 
   /// False if the task should stop or has been replaced.
-  package var isWanted: Bool { !wanted.isOver }
+  package var isWanted: Bool { !desiredState.isTerminal }
 }

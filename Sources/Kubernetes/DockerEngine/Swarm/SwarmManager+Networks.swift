@@ -8,7 +8,7 @@ package struct SwarmNetwork: Hashable, Sendable {
   package let id: String
   package let name: String
   /// The VXLAN ID.
-  let tunnel: UInt32
+  let vxlanID: UInt32
   package let subnet: String
   package let labels: StringMap
   /// True when `docker run --network` may use the network too.
@@ -29,7 +29,8 @@ extension Swarm {
     }
     networks.append(
       SwarmNetwork(
-        id: newID(), name: name, tunnel: (networks.map(\.tunnel).max() ?? 4096) + 1, subnet: subnet,
+        id: newID(), name: name, vxlanID: (networks.map(\.vxlanID).max() ?? 4096) + 1,
+        subnet: subnet,
         labels: labels, isAttachable: isAttachable))
     return nil
   }
@@ -66,20 +67,20 @@ extension SwarmManager {
     for node in swarm.nodes where !node.hasLeft {
       guard let engine = env.docker.engineIndex(on: node.host) else { continue }
       let gone = env.docker.engines[engine].networks.filter { network in
-        network.tunnel > 0 && !swarm.networks.contains { $0.name == network.name }
+        network.vxlanID > 0 && !swarm.networks.contains { $0.name == network.name }
       }
       for network in gone {
         env.docker.engines[engine].networks.removeAll { $0.id == network.id }
         DockerNetworking.removeBridge(network, on: node.host, cause: cause, &env)
       }
       for network in swarm.networks where node.isManager {
-        bring(network, to: node.host, cause: cause, &env)
+        ensureNetwork(network, to: node.host, cause: cause, &env)
       }
     }
   }
 
   /// Creates an overlay network on a machine, unless it is already there.
-  static func bring(
+  static func ensureNetwork(
     _ network: SwarmNetwork, to host: String, cause: EventID?, _ env: inout some DockerEnvironment
   ) {
     guard let engine = env.docker.engineIndex(on: host),
@@ -92,9 +93,10 @@ extension SwarmManager {
     local.gateway = range.host(1).description
     local.labels = network.labels
     local.created = env.now
-    local.tunnel = network.tunnel
+    local.vxlanID = network.vxlanID
     local.isAttachable = network.isAttachable
-    local.share = env.docker.swarms[swarm].nodes.firstIndex { $0.host == host && !$0.hasLeft } ?? 0
+    local.swarmNodeIndex =
+      env.docker.swarms[swarm].nodes.firstIndex { $0.host == host && !$0.hasLeft } ?? 0
     env.docker.engines[engine].networks.append(local)
     DockerNetworking.makeBridge(local, on: host, cause: cause, &env)
   }
@@ -125,7 +127,7 @@ extension SwarmManager {
             else { continue }
             _ = fabric.apply(
               .setForwarding(
-                mac, DockerNetworking.tunnelName(network.tunnel), .remote(remote),
+                mac, DockerNetworking.tunnelName(network.vxlanID), .remote(remote),
                 isPermanent: true, .replace
               ),
               in: here)

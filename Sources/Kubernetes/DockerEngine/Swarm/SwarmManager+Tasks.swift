@@ -70,12 +70,12 @@ extension SwarmManager {
     for index in env.docker.swarms[swarmIndex].nodes.indices {
       let node = env.docker.swarms[swarmIndex].nodes[index]
       guard !node.hasLeft, reaches(leader.host, node.host, env) else {
-        if env.now - node.seen >= Self.heartbeatTimeout {
+        if env.now - node.lastHeartbeat >= Self.heartbeatTimeout {
           env.docker.swarms[swarmIndex].nodes[index].isReady = false
         }
         continue
       }
-      env.docker.swarms[swarmIndex].nodes[index].seen = env.now
+      env.docker.swarms[swarmIndex].nodes[index].lastHeartbeat = env.now
       env.docker.swarms[swarmIndex].nodes[index].isReady = true
       guard let engine = env.docker.engine(on: node.host) else { continue }
       for task in env.docker.swarms[swarmIndex].tasks.indices
@@ -186,7 +186,7 @@ extension SwarmManager {
       let engine = env.docker.engine(on: host)
     else { return }
     env.docker.swarms[swarmIndex].move(task, to: .preparing, at: env.now)
-    let image = env.docker.swarms[swarmIndex].tasks[task].template.order.image
+    let image = env.docker.swarms[swarmIndex].tasks[task].template.createOptions.image
     let size = engine.image(image) == nil ? env.registry.find(image)?.size ?? 0 : 0
     env.scheduleWake(
       .swarm(.prepared(task: id)), on: timerHost(swarmIndex, env),
@@ -202,7 +202,7 @@ extension SwarmManager {
       }),
       let engine = env.docker.engineIndex(on: node.host)
     else { return }
-    let image = env.docker.swarms[swarmIndex].tasks[task].template.order.image
+    let image = env.docker.swarms[swarmIndex].tasks[task].template.createOptions.image
     if env.docker.engines[engine].image(image) == nil,
       case .failure = env.docker.engines[engine].pulled(image, env.registry)
     {
@@ -220,7 +220,7 @@ extension SwarmManager {
     let swarm = env.docker.swarms[swarmIndex]
     let taskRecord = env.docker.swarms[swarmIndex].tasks[task]
     let service = swarm.services.first { $0.id == taskRecord.service }?.spec.name ?? ""
-    var order = taskRecord.template.order
+    var order = taskRecord.template.createOptions
     order.name = swarm.name(of: taskRecord) + "." + taskRecord.id
     order.network = DockerEngine.gateway
     order.aliases = []
@@ -235,11 +235,12 @@ extension SwarmManager {
       env.docker.swarms[swarmIndex].move(task, to: .running, at: env.now)
       for name in taskRecord.template.networks {
         guard let network = swarm.networks.first(where: { $0.name == name }) else { continue }
-        bring(network, to: host, cause: cause, &env)
+        ensureNetwork(network, to: host, cause: cause, &env)
         send(
           .connect(
             network: name, container: container,
-            aliases: [service, "tasks." + service] + taskRecord.template.order.aliases), host,
+            aliases: [service, "tasks." + service] + taskRecord.template.createOptions.aliases),
+          host,
           cause: cause, &env
         )
       }

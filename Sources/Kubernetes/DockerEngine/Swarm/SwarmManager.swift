@@ -119,7 +119,8 @@ enum SwarmManager {
     let id = env.docker.swarms[swarmIndex].newID()
     env.docker.swarms[swarmIndex].nodes.append(
       SwarmNode(
-        id: id, host: host, address: address, isManager: isManager, joined: env.now, seen: env.now))
+        id: id, host: host, address: address, isManager: isManager, joined: env.now,
+        lastHeartbeat: env.now))
     guard let engine = env.docker.engineIndex(on: host) else { return }
     var effects: [DockerEffect] = []
     env.docker.engines[engine].enterSwarm(at: env.now, &effects)
@@ -158,14 +159,14 @@ enum SwarmManager {
     }
     if let engine = env.docker.engineIndex(on: host) {
       var effects: [DockerEffect] = []
-      let shared = env.docker.engines[engine].networks.filter { $0.tunnel > 0 }
+      let shared = env.docker.engines[engine].networks.filter { $0.vxlanID > 0 }
       env.docker.engines[engine].leaveSwarm(at: env.now, env.registry, &effects)
       effects += shared.map { DockerEffect.removeNetwork($0) }
       DockerDaemon.apply(effects, on: host, cause: cause, &env)
     }
     // The other nodes only notice the missing heartbeats. The node stays listed until
     // `docker node rm`.
-    env.docker.swarms[swarmIndex].nodes[nodeIndex].seen = .zero
+    env.docker.swarms[swarmIndex].nodes[nodeIndex].lastHeartbeat = .zero
     env.docker.swarms[swarmIndex].nodes[nodeIndex].leave()
     if !env.docker.swarms[swarmIndex].nodes.contains(where: { $0.isManager && !$0.hasLeft }) {
       env.docker.swarms.remove(at: swarmIndex)

@@ -26,7 +26,8 @@ extension ImageRegistry {
       ], folders: ["/var/lib/postgresql", "/var/lib/postgresql/data"],
       users: [
         ImageUser(
-          name: "postgres", number: 999, small: 70, home: "/var/lib/postgresql", shell: "/bin/bash",
+          name: "postgres", number: 999, alpineNumber: 70, home: "/var/lib/postgresql",
+          shell: "/bin/bash",
           owns: "/var/lib/postgresql/data")
       ], tools: "bash"),
     ImageRecipe(

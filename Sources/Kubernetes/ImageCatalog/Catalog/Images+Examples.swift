@@ -32,7 +32,7 @@ extension ImageRegistry {
       ImageRecipe(
         "gcr.io/google-samples/hello-frontend", ImageTags("1.0", hasLatest: false), megabytes: 70,
         runs: ["nginx", "-g", "daemon off;"], ports: [80],
-        files: NginxFiles.doing("proxy_pass http://hello"), links: NginxFiles.links,
+        files: NginxFiles.withDirective("proxy_pass http://hello"), links: NginxFiles.links,
         folders: NginxFiles.folders),
       ImageRecipe(
         "ahmet/app-on-two-ports", ImageTags(""), on: .alpine, megabytes: 4, runs: ["/app"],

@@ -12,7 +12,7 @@ enum NginxFiles {
   static let unprivileged = files(port: 8080, pid: "/tmp/nginx.pid", user: "")
 
   /// Returns the files of an nginx that handles every request with one directive.
-  static func doing(_ directive: String) -> StringMap {
+  static func withDirective(_ directive: String) -> StringMap {
     all.merging([
       "/etc/nginx/conf.d/default.conf":
         "server {\n    listen 80;\n    default_type text/html;\n    location / {\n        \(directive);\n    }\n}\n"
@@ -21,7 +21,7 @@ enum NginxFiles {
 
   /// Returns the files of an nginx that responds to every request with `text`, in which nginx
   /// variables are expanded.
-  static func answering(_ text: String) -> StringMap { doing("return 200 '\(text)\\n'") }
+  static func answering(_ text: String) -> StringMap { withDirective("return 200 '\(text)\\n'") }
 
   /// The files of NGINX Gateway Fabric's nginx. The controller writes the sites into `conf.d`.
   static let gateway: StringMap = [

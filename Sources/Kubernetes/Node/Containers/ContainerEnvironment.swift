@@ -31,20 +31,24 @@ package enum ContainerEnvironment {
   }
 
   /// A missing ConfigMap or Secret or, if `key` is set, a missing key in it.
-  typealias Gap = (item: PodConfiguration.Item, key: String?)
+  typealias MissingReference = (item: PodConfiguration.Item, key: String?)
 
   /// Returns the message for `CreateContainerConfigError`, or nil if all references resolve.
   static func problem(of spec: Container, _ worker: PodWorker) -> String? {
-    guard let (item, key) = gap(of: spec, worker.configuration) else { return nil }
+    guard let (item, key) = firstMissingReference(of: spec, worker.configuration) else {
+      return nil
+    }
     if let key {
       return "couldn't find key \(key) in \(item.source.title) \(worker.pod.namespace)/\(item.name)"
     }
     return item.problem.isEmpty
-      ? "\(item.source.word) \(quoted(item.name)) not found" : item.problem
+      ? "\(item.source.resourceName) \(quoted(item.name)) not found" : item.problem
   }
 
   /// Returns the first required object or key that is missing.
-  static func gap(of spec: Container, _ configuration: PodConfiguration) -> Gap? {
+  static func firstMissingReference(of spec: Container, _ configuration: PodConfiguration)
+    -> MissingReference?
+  {
     for (source, name, isOptional) in references(of: spec) where !isOptional {
       if let item = configuration.item(source, name), item.data == nil { return (item, nil) }
     }

@@ -40,7 +40,7 @@ package struct ContainerIdentity: Sendable {
 
   var fileUser: FileUser {
     var result = FileUser(user: user, group: group, groups: groups)
-    result.bounds = bounds
+    result.boundingSet = bounds
     return result
   }
 

@@ -45,7 +45,8 @@ extension ContainerView {
   }
 
   package var workingDirectory: String {
-    FilePath.absolute(spec.workingDir.isEmpty ? image?.folder ?? "/" : spec.workingDir, in: "/")
+    FilePath.absolute(
+      spec.workingDir.isEmpty ? image?.workingDirectory ?? "/" : spec.workingDir, in: "/")
   }
 
   /// All containers of the pod, including this one.
@@ -86,7 +87,7 @@ extension ContainerView {
     _ registry: ImageRegistry, lookup: () -> ProgramLookup
   ) -> (program: String, path: String, problem: ExecProblem)? {
     // A script comes from a volume or from an image that was pushed.
-    guard registry.hasBuilds || spec.command.first?.contains("/") == true else { return nil }
+    guard registry.hasCustomImages || spec.command.first?.contains("/") == true else { return nil }
     let line = ContainerCommand(spec, image)
     guard !line.followsScript, let program = line.words.first, !program.hasPrefix("/bin/")
     else { return nil }

@@ -11,7 +11,7 @@ package struct PodConfiguration: Sendable {
     case configMap, secret
 
     var kind: Int { self == .configMap ? Catalog.configMaps : Catalog.secrets }
-    var word: String { self == .configMap ? "configmap" : "secret" }
+    var resourceName: String { self == .configMap ? "configmap" : "secret" }
     var title: String { self == .configMap ? "ConfigMap" : "Secret" }
   }
 
@@ -54,7 +54,7 @@ package struct PodConfiguration: Sendable {
   }
 
   /// Stores the response to the read of the item at `index`.
-  mutating func take(_ response: Response, for index: Int) {
+  mutating func storeResponse(_ response: Response, for index: Int) {
     guard items.indices.contains(index) else { return }
     outstanding -= 1
     items[index].data = nil
@@ -65,7 +65,8 @@ package struct PodConfiguration: Sendable {
     case .failure(let status):
       items[index].problem =
         status.reason == "NotFound"
-        ? "\(items[index].source.word) \(quoted(items[index].name)) not found" : status.message
+        ? "\(items[index].source.resourceName) \(quoted(items[index].name)) not found"
+        : status.message
     default: break
     }
     if outstanding == 0 { isFresh = true }

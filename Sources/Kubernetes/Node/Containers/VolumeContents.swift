@@ -24,10 +24,10 @@ enum VolumeContents {
 
   /// Returns the message for a FailedMount event, or nil if the volume can be mounted.
   static func problem(of volume: Volume, _ configuration: PodConfiguration) -> String? {
-    guard let (item, key) = gap(in: volume, configuration) else { return nil }
+    guard let (item, key) = firstMissingReference(in: volume, configuration) else { return nil }
     guard let key else {
       return item.problem.isEmpty
-        ? "\(item.source.word) \(quoted(item.name)) not found" : item.problem
+        ? "\(item.source.resourceName) \(quoted(item.name)) not found" : item.problem
     }
     return item.source == .configMap
       ? "configmap references non-existent config key: \(key)"
@@ -35,7 +35,7 @@ enum VolumeContents {
   }
 
   /// Returns the first required object that is missing or, if `key` is set, that lacks a key.
-  static func gap(in volume: Volume, _ configuration: PodConfiguration) -> (
+  static func firstMissingReference(in volume: Volume, _ configuration: PodConfiguration) -> (
     item: PodConfiguration.Item, key: String?
   )? {
     if configuration.items.isEmpty { return nil }

@@ -38,7 +38,7 @@ final class ContainerLaunch: Sendable {
     needsCreation =
       spec.hasOwnMounts || spec.env.contains { $0.name == "PATH" }
       || program.contains("/") && !registry.canStart(program, image)
-      || registry.hasBuilds || spec.lacksMemory || !SecurityProfile.all(of: spec, pod).isEmpty
+      || registry.hasCustomImages || spec.lacksMemory || !SecurityProfile.all(of: spec, pod).isEmpty
     isPossible = !line.isEmpty && (needsCreation || registry.canStart(program, image))
     scriptFailure =
       command.followsScript && (!isPossible || program.hasPrefix("-"))

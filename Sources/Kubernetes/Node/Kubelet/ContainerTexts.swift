@@ -16,7 +16,7 @@ final class ContainerTexts: Sendable {
   /// The `imageID` in the container's status.
   let imageID: String
   /// The error message if the image name is invalid.
-  let invalidity: String?
+  let imageNameError: String?
   /// `volumeMounts` of its status; null without mounts.
   let mounts: Value
 
@@ -27,7 +27,7 @@ final class ContainerTexts: Sendable {
     let imageName = ImageName(spec.image)
     normalizedImage = imageName.normalized
     imageID = imageName.repository + "@sha256:" + Kubelet.digest(spec.image)
-    invalidity = ImageRegistry.invalidity(of: spec.image)
+    imageNameError = ImageRegistry.referenceError(of: spec.image)
     let statuses: [Value] = spec.volumeMounts.map { mount in
       var status: Value = ["mountPath": .string(mount.mountPath), "name": .string(mount.name)]
       if mount.readOnly {

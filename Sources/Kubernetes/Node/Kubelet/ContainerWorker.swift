@@ -141,7 +141,7 @@ package struct ContainerWorker: Sendable {
   }
 
   /// Prepares a restart: counts it and increases the back-off.
-  mutating func beginAnew(_ spec: Container) {
+  mutating func prepareRestart(_ spec: Container) {
     if lastTermination != nil || !hasFailedProbe(spec) { backOff = min(300, max(10, backOff * 2)) }
     endBefore = end
     end = nil
@@ -165,7 +165,7 @@ package struct ContainerWorker: Sendable {
   }
 
   /// True when a failed pull or start may not be retried yet.
-  func isHeldBack(at now: Instant) -> Bool {
+  func isBackingOff(at now: Instant) -> Bool {
     guard let notBefore, notBefore > now else { return false }
     return waitingReason?.delaysRetry == true
   }

@@ -39,7 +39,7 @@ struct KubeletConnection: Sendable {
 extension Kubelet {
   /// Handles the response to a request with one of the fixed tickets. After a transient failure,
   /// the first other response means that the API server is back.
-  mutating func note(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
+  mutating func handleResponse(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
     connection.isFailing = response.failure?.isTransient == true
     if connection.isFailing {
       switch ticket {
@@ -53,7 +53,7 @@ extension Kubelet {
     }
     if let kind = ticket.watchedKind { connection.openWatches.insert(kind) }
     if ticket == .list, case .list(let list) = response.body { return replace(list, &effects) }
-    if ticket == .node { return found(response, &effects) }
+    if ticket == .node { return receiveNode(response, &effects) }
     // The Lease was deleted, so create it again (`ensureLease` in component-helpers).
     if ticket == .lease, response.failure?.code == 404 { sendLease(.create, &effects) }
     resume(&effects)
@@ -76,7 +76,7 @@ extension Kubelet {
       resendStatuses(&effects)
     }
     if connection.lostWatches.remove(Catalog.nodes) != nil {
-      askForNode(&effects)
+      getNode(&effects)
     } else if connection.hasLostReports {
       postNodeStatus(&effects)
     }
@@ -101,7 +101,7 @@ extension Kubelet {
     for worker in workers.values.sorted(by: { $0.pod.uid.precedes($1.pod.uid) })
     where !names.contains(worker.pod.uid) {
       // A mirror pod that was deleted meanwhile is created again at the next status sync.
-      statics[worker.pod.uid]?.shown = nil
+      statics[worker.pod.uid]?.mirrorMetadata = nil
       receive(.deleted, worker.pod, &effects)
     }
     for orphan in orphans where !pods.contains(where: { $0.uid == orphan.uid }) {

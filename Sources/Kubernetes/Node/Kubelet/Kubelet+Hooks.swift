@@ -23,7 +23,7 @@ enum LifecycleHook {
 
 extension Kubelet {
   /// The minimum seconds between SIGTERM and SIGKILL after a preStop hook.
-  static let leastGrace: Int64 = 2
+  static let minimumGraceSeconds: Int64 = 2
 
   /// Starts a lifecycle hook. Returns false if the container has none.
   mutating func runHook(
@@ -62,7 +62,7 @@ extension Kubelet {
   }
 
   /// Handles the end of a hook. `status` is its exit code, or nil if it timed out.
-  mutating func hooked(
+  mutating func hookFinished(
     _ worker: inout PodWorker, _ spec: Container, _ kind: HookKind, _ status: Int32?,
     _ registry: ImageRegistry, _ effects: inout Effects
   ) {
@@ -92,7 +92,8 @@ extension Kubelet {
       }
       let elapsedSeconds = (effects.now - since).count / 1000
       terminate(
-        worker, spec.name, max(Self.leastGrace, container.grace -| elapsedSeconds), &effects)
+        worker, spec.name, max(Self.minimumGraceSeconds, container.grace -| elapsedSeconds),
+        &effects)
     default: break
     }
   }

@@ -2,13 +2,13 @@ import Resources
 
 // Events that a kubelet records about its node.
 extension Kubelet {
-  mutating func tellOfSchedulability(_ node: Object<Node>, _ effects: inout Effects) {
+  mutating func recordSchedulabilityEvent(_ node: Object<Node>, _ effects: inout Effects) {
     guard node.spec.unschedulable != reports.wasUnschedulable else { return }
     reports.wasUnschedulable = node.spec.unschedulable
     recordEvent(node.spec.unschedulable ? "NodeNotSchedulable" : "NodeSchedulable", node, &effects)
   }
 
-  mutating func tellOfConditions(
+  mutating func recordConditionEvents(
     _ old: [NodeCondition], _ new: [NodeCondition], _ node: Object<Node>, _ effects: inout Effects
   ) {
     for condition in new {
@@ -31,7 +31,7 @@ extension Kubelet {
   }
 
   /// Records the node events of a kubelet's startup.
-  mutating func tellOfStart(_ effects: inout Effects) {
+  mutating func recordStartupEvents(_ effects: inout Effects) {
     guard let node = reports.machine else { return }
     recordEvent("Starting", "Starting kubelet.", node, &effects)
     recordEvent(

@@ -4,7 +4,7 @@ import Tree
 
 extension Kubelet {
   /// `nodeStatusReportFrequency`: the longest time between reports of an unchanged status.
-  static let reportTime = Milliseconds.seconds(300)
+  static let statusReportPeriod = Milliseconds.seconds(300)
   /// How often the image manager asks the runtime for its images.
   private static let imageListPeriod = Milliseconds.seconds(30)
   /// `nodeStatusMaxImages`.
@@ -15,7 +15,7 @@ extension Kubelet {
   mutating func syncNodeStatus(_ registry: ImageRegistry, _ effects: inout Effects) {
     if pressure.isWatched { effects.change(.observe(node: node)) }
     if !orphans.isEmpty { removeOrphans(&effects) }
-    if !statics.isEmpty { showMissingMirrors(isRetry: true, &effects) }
+    if !statics.isEmpty { createMissingMirrors(isRetry: true, &effects) }
     if effects.now - reports.imagesAt >= Self.imageListPeriod { listImages(registry, effects.now) }
     guard reports.isStale || effects.now >= reports.due else { return }
     postNodeStatus(background: true, &effects)
@@ -56,8 +56,8 @@ extension Kubelet {
     let old = node.status
     var new = status(of: node, machine, effects.now)
     let conditions = new.conditions
-    tellOfConditions(old.conditions, conditions, node, &effects)
-    tellOfSchedulability(node, &effects)
+    recordConditionEvents(old.conditions, conditions, node, &effects)
+    recordSchedulabilityEvent(node, &effects)
     if old.nodeInfo.bootID != new.nodeInfo.bootID, !old.nodeInfo.bootID.isEmpty {
       let message: String = "Node \(node.name) has been rebooted, boot id: \(new.nodeInfo.bootID)"
       recorder.record(
@@ -80,7 +80,8 @@ extension Kubelet {
     request.user = user
     request.body = .tree(["status": patch])
     effects.send(request, .report, background: background)
-    reports.due = effects.now + Self.reportTime + (isDue ? .zero : spread(effects.now))
+    reports.due =
+      effects.now + Self.statusReportPeriod + (isDue ? .zero : reportJitter(effects.now))
   }
 
   /// Returns the node status to report: the machine's real values, the extended resources that
@@ -104,7 +105,7 @@ extension Kubelet {
       status.allocatable[name] = nil
     }
     settings.apply(to: &status)
-    for var condition in NodeCondition.wellBeing {
+    for var condition in NodeCondition.healthyConditions {
       pressure.apply(to: &condition)
       if condition.type == "Ready", reports.isRuntimeDown || reports.isNetworkDown {
         condition.status = "False"
@@ -112,7 +113,7 @@ extension Kubelet {
         condition.message =
           reports.isRuntimeDown ? "container runtime is down" : Self.networkNotReady
       }
-      status.conditions.note(condition, at: Time(now))
+      status.conditions.setCondition(condition, at: Time(now))
     }
     return status
   }
@@ -120,11 +121,11 @@ extension Kubelet {
   /// Returns a jitter of up to half the report period in either direction, so that nodes that
   /// changed together do not report together (`calculateDelay`). It is derived from the node's name
   /// and the time.
-  func spread(_ now: Instant) -> Milliseconds {
+  func reportJitter(_ now: Instant) -> Milliseconds {
     var hash = TextHash()
     hash.mix(node)
     hash.mix(UInt64(bitPattern: now.microseconds))
-    let range = Self.reportTime.count
+    let range = Self.statusReportPeriod.count
     return Milliseconds(Int64(UInt(bitPattern: hash.value) % UInt(range)) - range / 2)
   }
 }

@@ -9,17 +9,17 @@ extension Kubelet {
   }
 
   /// Gets the Node after a restart or after its watch has ended.
-  func askForNode(_ effects: inout Effects) {
+  func getNode(_ effects: inout Effects) {
     var request = Request(.get, Catalog.nodes, name: node)
     request.user = user
     effects.send(request, .node)
   }
 
-  /// Handles the response to `askForNode`. Restarts the watch and corrects the Node's status. A
+  /// Handles the response to `getNode`. Restarts the watch and corrects the Node's status. A
   /// restarted kubelet registers the Node again if it is gone.
-  mutating func found(_ response: Response, _ effects: inout Effects) {
+  mutating func receiveNode(_ response: Response, _ effects: inout Effects) {
     let node = response.record as? Object<Node>
-    reports.take(node)
+    reports.setNode(node)
     watchNode(from: node?.metadata.resourceVersion ?? "", &effects)
     let isRegistering = connection.isRegistering
     connection.isRegistering = false

@@ -19,7 +19,7 @@ extension Kubelet {
   func canReport(_ worker: PodWorker) -> Bool {
     if worker.isGone { return false }
     guard let entry = statics[worker.uid] else { return true }
-    return entry.shown != nil
+    return entry.mirrorMetadata != nil
   }
 
   /// Writes the pod's status if it differs from the last one sent.
@@ -31,7 +31,7 @@ extension Kubelet {
     worker.hasStaleStatus = false
     var body = worker.pod.body
     body.sharedStatus = shared
-    var metadata = statics[worker.uid]?.shown ?? worker.pod.metadata
+    var metadata = statics[worker.uid]?.mirrorMetadata ?? worker.pod.metadata
     metadata.resourceVersion = ""
     var request = Request(
       .update, Catalog.pods, namespace: worker.pod.namespace, name: worker.pod.name)

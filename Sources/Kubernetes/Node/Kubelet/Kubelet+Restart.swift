@@ -13,14 +13,14 @@ extension Kubelet {
     for uid in workers.values.map(\.uid).sorted(by: { $0.precedes($1) }) {
       withWorker(uid) { $0.recover(&$1, &effects) }
     }
-    tellOfStart(&effects)
+    recordStartupEvents(&effects)
     // The list returns the API server's pods. Static pods come from their manifests.
     listPods(&effects)
     readManifests(&effects)
     // The Lease is renewed at startup and then every 10 seconds.
     renewLease(&effects)
     connection.isRegistering = true
-    askForNode(&effects)
+    getNode(&effects)
   }
 
   private mutating func recover(_ worker: inout PodWorker, _ effects: inout Effects) {
@@ -72,7 +72,7 @@ extension Kubelet {
         where worker.initContainers[index].phase == .ended
           && worker.initContainers[index].termination?.exitCode == 0
         {
-          worker.initContainers[index].beginAnew(spec)
+          worker.initContainers[index].prepareRestart(spec)
           worker.initContainers[index].phase = .waiting
         }
       }
@@ -81,7 +81,7 @@ extension Kubelet {
 
   /// Records a container's exit while the kubelet is down, so that the kubelet finds it after it
   /// restarts.
-  mutating func miss(_ wake: TimerReason, _ effects: inout Effects) {
+  mutating func recordExitWhileDown(_ wake: TimerReason, _ effects: inout Effects) {
     guard case .runtime(let uid, let name, .exited(let exit)) = wake else { return }
     withWorker(uid) { kubelet, worker in
       kubelet.end(&worker, name, exit, &effects)

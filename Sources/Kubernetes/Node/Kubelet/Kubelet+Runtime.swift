@@ -26,7 +26,8 @@ extension Kubelet {
     case .probed(let kind, let status, let lacksProgram, let text):
       probed(&worker, spec, kind, status, lacksProgram: lacksProgram, text, registry, &effects)
     case .probe(let kind): probe(&worker, spec, kind, registry, &effects)
-    case .hooked(let kind, let status): hooked(&worker, spec, kind, status, registry, &effects)
+    case .hooked(let kind, let status):
+      hookFinished(&worker, spec, kind, status, registry, &effects)
     }
   }
 
@@ -35,7 +36,7 @@ extension Kubelet {
     _ effects: inout Effects
   ) {
     guard let spot = worker.spot(of: spec.name), worker[spot].phase == .starting else { return }
-    if registry.hasBuilds || lastLaunch?.fits(spec.name, of: worker.pod) == false {
+    if registry.hasCustomImages || lastLaunch?.fits(spec.name, of: worker.pod) == false {
       lastLaunch = nil
     }
     let launch = lastLaunch ?? ContainerLaunch(spec, of: worker.pod, registry)
@@ -189,7 +190,7 @@ extension Kubelet {
   /// deletion.
   mutating func stop(_ worker: inout PodWorker, _ registry: ImageRegistry, _ effects: inout Effects)
   {
-    if worker.isQuiet {
+    if worker.hasNoLiveContainers {
       if worker.isGone {
         forget(&worker, &effects)
       } else {
@@ -201,7 +202,7 @@ extension Kubelet {
     var grace =
       worker.pod.metadata.deletionGracePeriodSeconds
       ?? worker.pod.spec.terminationGracePeriodSeconds ?? 30
-    if case .eviction? = worker.failure { grace = Self.leastGrace }
+    if case .eviction? = worker.failure { grace = Self.minimumGraceSeconds }
     var ending: [String] = []
     // Sidecars stop after the other containers, the last one first, in what is left of the grace period (KEP-753).
     let sidecars = worker.pod.spec.initContainers.filter { $0.restartPolicy == "Always" }.map(
@@ -209,7 +210,7 @@ extension Kubelet {
     let alive = sidecars.isEmpty ? [] : worker.allContainers.filter(\.isAlive).map(\.name)
     let nextSidecar = alive.allSatisfy(sidecars.contains) ? alive.last : nil
     if nextSidecar != nil, let since = worker.stoppingSince {
-      grace = max(min(grace, Self.leastGrace), grace -| (effects.now - since).count / 1000)
+      grace = max(min(grace, Self.minimumGraceSeconds), grace -| (effects.now - since).count / 1000)
     }
     for var container in worker.allContainers {
       switch container.phase {
@@ -230,7 +231,7 @@ extension Kubelet {
     }
     for name in ending { endContainer(&worker, name, grace, registry, &effects) }
     report(&worker, &effects)
-    if worker.isQuiet { scheduleSync(&worker, &effects) }
+    if worker.hasNoLiveContainers { scheduleSync(&worker, &effects) }
   }
 
   /// Sends SIGTERM, then SIGKILL after the grace period. A shell or `sleep` that runs as PID 1

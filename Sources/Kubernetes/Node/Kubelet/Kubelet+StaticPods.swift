@@ -10,7 +10,7 @@ package struct StaticPod: Sendable {
 
   package let pod: Object<Pod>
   /// The mirror pod's metadata from the latest watch event. Nil if there is no mirror pod.
-  var shown: Metadata?
+  var mirrorMetadata: Metadata?
 }
 
 extension Object<Pod> {
@@ -95,14 +95,14 @@ extension Kubelet {
   /// Handles the deletion of an orphaned mirror pod, whose name the new mirror pod can now take.
   mutating func forget(orphan pod: Metadata, _ effects: inout Effects) {
     orphans.removeAll { $0.uid == pod.uid }
-    showMissingMirrors(&effects)
+    createMissingMirrors(&effects)
   }
 
   /// Creates the missing mirror pods, for example after an API server outage. Does nothing if the
   /// Node has been deleted.
-  mutating func showMissingMirrors(isRetry: Bool = false, _ effects: inout Effects) {
+  mutating func createMissingMirrors(isRetry: Bool = false, _ effects: inout Effects) {
     guard reports.node != nil else { return }
-    for uid in staticUIDs where statics[uid]?.shown == nil && workers[uid] != nil {
+    for uid in staticUIDs where statics[uid]?.mirrorMetadata == nil && workers[uid] != nil {
       createMirror(of: uid, isRetry: isRetry, &effects)
     }
   }
@@ -116,12 +116,12 @@ extension Kubelet {
     guard let known = statics[uid] else { return }
     if type == .deleted {
       orphans.removeAll { $0.uid == pod.uid }
-      guard known.shown?.uid == pod.uid else { return }
-      statics[uid]?.shown = nil
-      return showMissingMirrors(&effects)
+      guard known.mirrorMetadata?.uid == pod.uid else { return }
+      statics[uid]?.mirrorMetadata = nil
+      return createMissingMirrors(&effects)
     }
-    let isNew = known.shown?.uid != pod.uid
-    statics[uid]?.shown = pod.metadata
+    let isNew = known.mirrorMetadata?.uid != pod.uid
+    statics[uid]?.mirrorMetadata = pod.metadata
     orphans.removeAll { $0.uid == pod.uid }
     if pod.metadata.isBeingDeleted {
       var request = Request(.delete, Catalog.pods, namespace: pod.namespace, name: pod.name)

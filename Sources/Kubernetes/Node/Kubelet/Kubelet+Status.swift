@@ -51,7 +51,8 @@ extension Kubelet {
     }
     status.phase = phase(of: worker, isInitializing: isInitializing)
     // A finalizer keeps the deleted pod, and its owner may wait for a terminal phase (`TerminatePod`).
-    if worker.isStopping, worker.isQuiet, !pod.metadata.finalizers.isEmpty || pod.body.isTerminal,
+    if worker.isStopping, worker.hasNoLiveContainers,
+      !pod.metadata.finalizers.isEmpty || pod.body.isTerminal,
       status.phase != "Succeeded"
     {
       status.phase = "Failed"

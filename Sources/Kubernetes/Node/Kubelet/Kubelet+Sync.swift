@@ -19,7 +19,7 @@ extension Kubelet {
     if reports.isRuntimeDown {
       return scheduleSync(&worker, after: .seconds(5), background: true, &effects)
     }
-    if worker.pod.spec.activeDeadlineSeconds != nil { keepDeadline(&worker, &effects) }
+    if worker.pod.spec.activeDeadlineSeconds != nil { enforceDeadline(&worker, &effects) }
     if let excess = worker.storageExcess { fail(&worker, for: .eviction(excess), &effects) }
     if worker.isStopping { return stop(&worker, registry, &effects) }
     if worker.pod.body.isTerminal { return }
@@ -103,7 +103,7 @@ extension Kubelet {
       if let instant = worker[spot].notBefore, instant > effects.now {
         return crashLoop(&worker, spec, spot, instant, &effects)
       }
-      worker[spot].beginAnew(spec)
+      worker[spot].prepareRestart(spec)
     case .waiting: break
     }
     attempt(&worker, spot, registry, &effects)
@@ -130,7 +130,7 @@ extension Kubelet {
     _ effects: inout Effects
   ) {
     let spec = worker.spec(of: spot)
-    if worker[spot].isHeldBack(at: effects.now) {
+    if worker[spot].isBackingOff(at: effects.now) {
       if worker[spot].waitingReason == .errImagePull { backOffPull(&worker, spec, &effects) }
       return
     }
@@ -200,7 +200,7 @@ extension Kubelet {
     _ effects: inout Effects
   ) {
     let texts = worker.texts(of: spec)
-    if let problem = texts.invalidity {
+    if let problem = texts.imageNameError {
       guard worker[container: spec.name]?.waitingReason != .invalidImageName else { return }
       worker[container: spec.name]?.waitingReason = .invalidImageName
       worker[container: spec.name]?.message = problem
@@ -256,7 +256,7 @@ extension Kubelet {
     _ effects: inout Effects
   ) {
     guard case .pulling(let since)? = worker[container: spec.name]?.phase,
-      !(worker.isStopping && worker.isQuiet)
+      !(worker.isStopping && worker.hasNoLiveContainers)
     else { return }
     guard let image = registry.find(spec.image) else {
       return failPull(&worker, spec, registry, &effects)
@@ -275,7 +275,7 @@ extension Kubelet {
     _ effects: inout Effects
   ) {
     guard var container = worker[container: spec.name] else { return }
-    let problem = registry.refusal(of: spec.image)
+    let problem = registry.pullError(of: spec.image)
     // The world decides whether to show this note, because it also knows the Docker hosts' images.
     effects.report(ImageLimitations.unknown(spec.image))
     container.phase = .waiting

@@ -116,7 +116,7 @@ package struct Kubelet: Sendable {
     connection.hasStarted = true
     watchPods(&effects)
     watchNode(&effects)
-    reports.due = effects.now + Self.reportTime + spread(effects.now)
+    reports.due = effects.now + Self.statusReportPeriod + reportJitter(effects.now)
     awaitHeartbeat(after: firstRenewal, &effects)
     if !statics.isEmpty { startStaticPods(&effects) }
   }
@@ -139,7 +139,7 @@ package struct Kubelet: Sendable {
 
   mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
     if notice.kind == Catalog.nodes {
-      return reports.take(notice.type == .deleted ? nil : notice.record as? Object<Node>)
+      return reports.setNode(notice.type == .deleted ? nil : notice.record as? Object<Node>)
     }
     guard let pod = notice.record as? Object<Pod> else { return }
     receive(notice.type, pod, &effects)
@@ -163,7 +163,7 @@ package struct Kubelet: Sendable {
       return
     }
     let isKnown = withWorker(uid) { kubelet, worker in
-      let isNews = worker.isNews(pod)
+      let isNews = worker.needsSync(pod)
       worker.take(pod)
       kubelet.compareStatus(of: &worker, with: pod)
       kubelet.handleUpdate(of: &worker, needsSync: isNews, &effects)
@@ -189,7 +189,7 @@ package struct Kubelet: Sendable {
   package mutating func withWorker(
     _ uid: String, isRoutine: Bool = false, _ work: (inout Kubelet, inout PodWorker) -> Void
   ) -> Bool {
-    guard let index = workers.place(of: uid), var worker = workers.take(from: index) else {
+    guard let index = workers.rowIndex(of: uid), var worker = workers.take(from: index) else {
       return false
     }
     if !isRoutine {
@@ -224,7 +224,7 @@ package struct Kubelet: Sendable {
   /// Handles the removal of a pod from the API server by stopping anything that still runs.
   mutating func remove(_ worker: inout PodWorker, _ effects: inout Effects) {
     worker.isGone = true
-    if worker.isQuiet {
+    if worker.hasNoLiveContainers {
       forget(&worker, &effects)
     } else {
       worker.stoppingSince = worker.stoppingSince ?? effects.now
@@ -258,10 +258,10 @@ package struct Kubelet: Sendable {
   }
 
   mutating func receive(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
-    if ticket.number <= 0 { return note(response, ticket, &effects) }
+    if ticket.number <= 0 { return handleResponse(response, ticket, &effects) }
     guard let (uid, index) = reads.removeValue(forKey: ticket.number) else { return }
     withWorker(uid) { kubelet, worker in
-      worker.configuration.take(response, for: index)
+      worker.configuration.storeResponse(response, for: index)
       if worker.configuration.isFresh { kubelet.scheduleSync(&worker, &effects) }
     }
   }

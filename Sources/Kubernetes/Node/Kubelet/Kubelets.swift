@@ -94,7 +94,7 @@ package struct Kubelets: Sendable {
       let machine = all[index].wrappedValue.reports.machine,
       machine.body.status.nodeInfo.kubeletVersion != release.text
     else { return }
-    all[index].wrappedValue.reports.run(release)
+    all[index].wrappedValue.reports.setKubeletRelease(release)
   }
 
   /// Replaces a node's static pods. An unchanged pod keeps its mirror, and the other mirrors become
@@ -107,7 +107,7 @@ package struct Kubelets: Sendable {
       all[index].wrappedValue.statics[pod.uid] = old[pod.uid] ?? StaticPod(pod: pod)
     }
     let kept = all[index].wrappedValue.statics
-    let gone = old.values.filter { kept[$0.pod.uid] == nil }.compactMap(\.shown)
+    let gone = old.values.filter { kept[$0.pod.uid] == nil }.compactMap(\.mirrorMetadata)
     all[index].wrappedValue.orphans += gone.sorted { $0.name.precedes($1.name) }
   }
 
@@ -120,8 +120,10 @@ package struct Kubelets: Sendable {
   }
 
   /// Handles a runtime event while the node's kubelet is down.
-  package mutating func miss(_ wake: TimerReason, node: String, _ effects: inout Effects) {
+  package mutating func recordExitWhileDown(
+    _ wake: TimerReason, node: String, _ effects: inout Effects
+  ) {
     guard let index = indexByNode[TextKey(node)] else { return }
-    all[index].wrappedValue.miss(wake, &effects)
+    all[index].wrappedValue.recordExitWhileDown(wake, &effects)
   }
 }

@@ -8,10 +8,12 @@ package struct NodeReports: Sendable {
   /// The machine's real properties, which the kubelet reports whatever others have written to the
   /// Node. It starts as a copy of the first Node received.
   package private(set) var machine: Object<Node>? {
-    didSet { kubeletRelease = Release(machine?.status.nodeInfo.kubeletVersion ?? "") ?? .usual }
+    didSet {
+      kubeletRelease = Release(machine?.status.nodeInfo.kubeletVersion ?? "") ?? .defaultRelease
+    }
   }
   /// The release that the machine's kubelet runs.
-  private(set) var kubeletRelease: Release = .usual
+  private(set) var kubeletRelease: Release = .defaultRelease
   /// True when the node, or the status to report, has changed since the last sync.
   var isStale = false
   /// The time of the next report if nothing changes.
@@ -41,7 +43,7 @@ package struct NodeReports: Sendable {
   }
 
   /// Changes the version that the kubelet reports.
-  mutating func run(_ release: Release) {
+  mutating func setKubeletRelease(_ release: Release) {
     guard let old = machine else { return }
     var body = old.body
     body.status.nodeInfo.kubeletVersion = release.text
@@ -57,7 +59,7 @@ package struct NodeReports: Sendable {
     machine = Object(old.metadata, body)
   }
 
-  mutating func take(_ node: Object<Node>?) {
+  mutating func setNode(_ node: Object<Node>?) {
     self.node = node
     if machine == nil { machine = node }
     isStale = true
@@ -66,7 +68,7 @@ package struct NodeReports: Sendable {
 
 extension NodeCondition {
   /// The conditions that a kubelet reports for a healthy machine.
-  package static let wellBeing: [NodeCondition] = [
+  package static let healthyConditions: [NodeCondition] = [
     (
       "MemoryPressure", "False", "KubeletHasSufficientMemory",
       "kubelet has sufficient memory available"
@@ -92,7 +94,7 @@ extension NodeCondition {
 
 extension [NodeCondition] {
   /// Adds or replaces the condition of a type. Its transition time changes only if its status does.
-  package mutating func note(_ condition: NodeCondition, at time: Time) {
+  package mutating func setCondition(_ condition: NodeCondition, at time: Time) {
     var condition = condition
     condition.lastHeartbeatTime = time
     condition.lastTransitionTime = time

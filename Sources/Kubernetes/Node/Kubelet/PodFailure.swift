@@ -39,7 +39,7 @@ extension Kubelet {
   }
 
   /// Fails a pod that is past its deadline; otherwise schedules a sync for the deadline.
-  mutating func keepDeadline(_ worker: inout PodWorker, _ effects: inout Effects) {
+  mutating func enforceDeadline(_ worker: inout PodWorker, _ effects: inout Effects) {
     guard let seconds = worker.pod.spec.activeDeadlineSeconds, let start = worker.startTime,
       !worker.isStopping, !worker.pod.body.isTerminal
     else { return }

@@ -82,7 +82,7 @@ package struct PodWorker: Sendable {
 
   /// True when a newer version of the pod needs a sync; a change of the status, which the kubelet writes, does not
   /// (`podsDifferSemantically` of pkg/kubelet/config).
-  func isNews(_ new: Object<Pod>) -> Bool {
+  func needsSync(_ new: Object<Pod>) -> Bool {
     if resize != nil, new.metadata.generation != pod.metadata.generation { return true }
     if options.hasReadinessGates, new.closedGates != pod.closedGates { return true }
     if !new.body.sharedSpec.isIdentical(to: pod.body.sharedSpec), new.body.spec != pod.body.spec {
@@ -99,7 +99,7 @@ package struct PodWorker: Sendable {
   }
 
   /// True when none of the pod's containers is running any more.
-  package var isQuiet: Bool {
+  package var hasNoLiveContainers: Bool {
     !has(where: \.isAlive)
   }
 

@@ -11,9 +11,9 @@ package struct PodWorkers: Sendable {
   /// The workers in index order, which is deterministic.
   package var values: [PodWorker] { rows.compactMap { $0 } }
 
-  package subscript(uid: String) -> PodWorker? { place(of: uid).flatMap { rows[$0] } }
+  package subscript(uid: String) -> PodWorker? { rowIndex(of: uid).flatMap { rows[$0] } }
 
-  func place(of uid: String) -> Int? { indexByUID[TextKey(uid)] }
+  func rowIndex(of uid: String) -> Int? { indexByUID[TextKey(uid)] }
 
   /// Removes a worker so that it can be changed without a copy. Its index stays reserved until
   /// `put` or `forget`.

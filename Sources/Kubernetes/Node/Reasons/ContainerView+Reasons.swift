@@ -33,7 +33,7 @@ extension ContainerView {
     account.restarts = Int(state.restarts)
     account.age = state.hasProcesses ? state.startedAt.map { (now - $0).count / 1000 } : nil
     let policy: String = spec.restartPolicy ?? pod.spec.restartPolicy
-    account.alwaysRestarts = policy == "Always" ? "restartPolicy: Always" : nil
+    account.alwaysRestartPolicy = policy == "Always" ? "restartPolicy: Always" : nil
     if !pod.spec.hostNetwork, pod.spec.containers.count == 1 {
       account.exposedPorts = spec.ports.map { UInt16(clamping: $0.containerPort) }
     }
@@ -87,7 +87,7 @@ extension ContainerView {
     check.command = probe == nil ? hook.compactMap(\.string) : probe?.exec?.command ?? []
     guard let probe else { return check }
     let retrySeconds: Int64 = Int64(probe.periodSeconds) * (Int64(probe.failureThreshold) - 1)
-    check.allowance =
+    check.secondsUntilFailure =
       failure.kind == .readiness ? nil : Int64(probe.initialDelaySeconds) + retrySeconds
     check.port = port.map { UInt16(clamping: $0) }
     let host: String = probe.httpGet?.host ?? probe.tcpSocket?.host ?? ""
@@ -112,17 +112,17 @@ extension ContainerView {
     if case .string(let portName)? = probe.port, check.port == nil {
       check.cause = Reason(
         account.subject, .mismatch(.field(check.handler + ".port"), wanted: portName, found: nil),
-        account.says(
+        account.titled(
           Text(
             "has no port named \(portName), which its \(name) asks for",
             "没有 \(name) 所用的名为 \(portName) 的端口")),
         fix: Text(
           "Use a name from the container's ports, or the number", "使用容器 ports 中的名称，或直接写端口号"),
-        evidence: account.specification("port: " + portName))
+        evidence: account.specEvidence("port: " + portName))
     } else if !host.isEmpty, !pod.spec.hostNetwork, outcome == .unreachable {
       check.cause = Reason(
         account.subject, .invalid(.field(check.handler + ".host"), value: host),
-        account.says(
+        account.titled(
           Text(
             "has host: \(host) in its \(name), but the kubelet connects from the node",
             "的 \(name) 设置了 host: \(host)，但 kubelet 是从节点发起连接的")),
@@ -131,17 +131,17 @@ extension ContainerView {
       check.cause = Reason(
         account.subject,
         .mismatch(.field(check.handler + ".scheme"), wanted: "HTTPS", found: "HTTP"),
-        account.says(
+        account.titled(
           Text(
             "serves plain HTTP, but its \(name) has scheme: HTTPS",
             "提供的是普通 HTTP，但它的 \(name) 设置了 scheme: HTTPS")),
         fix: Text("Set scheme: HTTP", "改为 scheme: HTTP"),
-        evidence: account.specification("scheme: HTTPS")
+        evidence: account.specEvidence("scheme: HTTPS")
           + account.inspection("HTTP response to HTTPS client"))
     } else if outcome == .notHTTP {
       check.cause = Reason(
         account.subject, .invalid(.field(check.handler)),
-        account.says(
+        account.titled(
           Text(
             "does not speak HTTP on the port of its \(name), which uses httpGet",
             "的 \(name) 使用 httpGet，但该端口上的协议不是 HTTP")),
@@ -156,7 +156,7 @@ extension ContainerView {
       check.cause = Reason(
         account.subject,
         .invalid(.field(check.handler + "." + field), value: code == 400 ? nil : path),
-        account.says(
+        account.titled(
           Text(
             "answers \(path), the path of its \(name), with status \(code), and only 200 to 399 pass",
             "对 \(name) 的路径 \(path) 返回状态码 \(code)，而只有 200 到 399 才算通过")),
@@ -164,7 +164,7 @@ extension ContainerView {
         fix: Text(
           "Change the probe's \(field), or make the server answer \(path) with 200",
           "修改探针的 \(field)，或让服务对 \(path) 返回 200"),
-        evidence: account.specification("path: " + path) + account.inspection("statuscode: \(code)")
+        evidence: account.specEvidence("path: " + path) + account.inspection("statuscode: \(code)")
       )
       .because(code >= 500 && !isEarly && account.logsNetworkError ? account.loggedFailure : nil)
       if [403, 404].contains(code),
@@ -179,7 +179,7 @@ extension ContainerView {
       check.cause = Reason(
         account.subject,
         .invalid(.field(name + ".timeoutSeconds"), value: "\(probe.timeoutSeconds)"),
-        account.says(
+        account.titled(
           Text(
             "does not answer its \(name) within timeoutSeconds: \(probe.timeoutSeconds)",
             "没有在 timeoutSeconds: \(probe.timeoutSeconds) 之内响应 \(name)")),
@@ -198,7 +198,7 @@ extension ContainerView {
         state.hook?.rawValue ?? (state.hasStarted ? "readinessProbe" : "startupProbe")
       return Reason(
         account.subject, .applies(.field(name)),
-        account.says(Text("has waited \(age)s for its \(name)", "已等待 \(name) \(age) 秒"))
+        account.titled(Text("has waited \(age)s for its \(name)", "已等待 \(name) \(age) 秒"))
       )
       .showing(account.inspection(""), as: state.hook != nil && age > 30 ? .fault : .waiting)
     }
@@ -206,18 +206,19 @@ extension ContainerView {
     let isLoop: Bool = script.contains("until ") || script.contains("while ")
     let running: Reason = Reason(
       account.subject, .applies(.command),
-      account.says(
+      account.titled(
         Text(
           "is still running \(account.line) after \(age)s, and the other containers wait for its end",
           "运行 \(account.line) 已有 \(age) 秒，它结束之后其他容器才会启动")),
       severity: isLoop && age >= 60 ? .fault : .waiting, evidence: account.logEvidence)
-    let sleep: String = account.current.first == "sleep" ? account.current.last ?? "" : ""
-    guard sleep.count < 4, account.servers.isEmpty, account.current.first != "tail",
+    let sleep: String =
+      account.currentCommand.first == "sleep" ? account.currentCommand.last ?? "" : ""
+    guard sleep.count < 4, account.servers.isEmpty, account.currentCommand.first != "tail",
       !script.contains("while true") || script.contains("break") || script.contains("exit")
     else {
       return Reason(
         account.subject, .invalid(.command),
-        account.says(
+        account.titled(
           Text(
             "runs \(account.line), which keeps running, but the other containers wait for its end",
             "运行的 \(account.line) 不会很快结束，而其他容器要等它结束")),

@@ -9,20 +9,20 @@ extension ContainerView {
   /// valid.
   package func configurationProblem(_ account: ContainerAccount, _ store: Store) -> Reason? {
     let now: PodConfiguration = worker.configuration.current(in: store, namespace: pod.namespace)
-    guard let (item, key) = ContainerEnvironment.gap(of: spec, now) else {
+    guard let (item, key) = ContainerEnvironment.firstMissingReference(of: spec, now) else {
       guard ContainerIdentity.problem(of: spec, pod, image) != nil else { return nil }
       let user: String =
         ContainerIdentity(spec, pod.spec, image).user == 0 ? "root" : image?.userName ?? ""
       return Reason(
         account.subject,
         .mismatch(.field("securityContext.runAsNonRoot"), wanted: "true", found: user),
-        account.says(
+        account.titled(
           Text(
             "has runAsNonRoot: true, which needs a numeric user other than 0, but would run as \(user)",
             "设置了 runAsNonRoot: true，这要求用户是非 0 的数字，但它会以 \(user) 运行")),
         fix: Text(
           "Set runAsUser, with an image that works without root", "设置 runAsUser，并使用不需要 root 的镜像"),
-        evidence: account.specification("runAsNonRoot: true"))
+        evidence: account.specEvidence("runAsNonRoot: true"))
     }
     let kind = item.source.kind
     let name = item.name
@@ -43,14 +43,14 @@ extension ContainerView {
     return Reason(
       account.subject,
       .mismatch(.field(path(naming: item, key: key)), wanted: key, found: near.first),
-      account.says(
+      account.titled(
         Text(
           "needs the key \(key), but \(item.source.title) \(name) has \(keys.isEmpty ? "none" : found)",
           "需要键 \(key)，但 \(item.source.title) \(name) 中\(keys.isEmpty ? "没有任何键" : "的键是 " + found)")),
       fix: Text(
         "Correct the key in env, or add it to the \(item.source.title)",
         "改正 env 中的 key，或把它加入该 \(item.source.title)"),
-      evidence: account.specification("key: " + key) + [
+      evidence: account.specEvidence("key: " + key) + [
         description(of: item, shows: near.first ?? keys.first ?? "")
       ])
   }
@@ -71,14 +71,14 @@ extension ContainerView {
     let title: String = "\(item.source.title) \(item.name)"
     return Reason(
       account.subject, .missing(.field("data." + key)),
-      account.says(
+      account.titled(
         Text(
           "needs the key \(key), but \(title) has \(holder), and \(key) is only a line inside that key's value",
           "需要键 \(key)，但 \(title) 中的键是 \(holder)，\(key) 只是该键的值中的一行")),
       fix: Text(
         "Make \(key) a key of its own: --from-env-file makes a key of each KEY=VALUE line, whereas --from-file stores the whole file under one key",
         "把 \(key) 写成单独的键：--from-env-file 把每行 KEY=VALUE 变成一个键，而 --from-file 把整个文件存入一个键"),
-      evidence: account.specification("key: " + key) + [description(of: item, shows: holder)]
+      evidence: account.specEvidence("key: " + key) + [description(of: item, shows: holder)]
     ).owned(by: .object(kind: item.source.kind, ObjectKey(pod.namespace, item.name)))
   }
 
@@ -98,7 +98,9 @@ extension ContainerView {
   }
 
   /// True if the kubelet's last attempt failed on a missing ConfigMap, Secret or key.
-  package var lackedSource: Bool { ContainerEnvironment.gap(of: spec, worker.configuration) != nil }
+  package var lackedSource: Bool {
+    ContainerEnvironment.firstMissingReference(of: spec, worker.configuration) != nil
+  }
 
   /// The title of a ConfigMap or Secret of the container whose data has changed since its last run started.
   package func changedSource(_ store: Store) -> String? {
@@ -119,7 +121,7 @@ extension ContainerView {
   }
 
   func description(of item: PodConfiguration.Item, shows excerpt: String) -> Evidence {
-    .kubectl("describe \(item.source.word) \(item.name)", in: pod.namespace, shows: excerpt)
+    .kubectl("describe \(item.source.resourceName) \(item.name)", in: pod.namespace, shows: excerpt)
   }
 
   /// Detects a value that has changed in its ConfigMap or Secret since the container read it at
@@ -159,7 +161,7 @@ extension ContainerView {
         : Text("a running container's environment never updates", "运行中容器的环境变量不会更新")
       return Reason(
         account.subject, .stale(variable.map(Setting.variable) ?? .mount(mount?.mountPath ?? "")),
-        account.says(
+        account.titled(
           Text(
             "read \(what) when it started, and \(new.source.title) \(new.name) has changed since; \(rule.english)",
             "在启动时读取了 \(what)，而 \(new.source.title) \(new.name) 之后发生了变化；\(rule.chinese)")),

@@ -89,7 +89,7 @@ extension ContainerView {
       let isEnv: Bool = spec.env.contains { $0.name == name }
       return Reason(
         account.subject, .overridden(.field(loser.field), by: .variable(name)),
-        account.says(
+        account.titled(
           Text(
             "takes \(name) from \(winner.title), not from \(loser.title), because \(isEnv ? "env overrides envFrom" : "the last envFrom entry wins")",
             "的 \(name) 取自 \(winner.title) 而不是 \(loser.title)，因为\(isEnv ? " env 会覆盖 envFrom" : "靠后的 envFrom 条目优先")"
@@ -98,7 +98,7 @@ extension ContainerView {
           "To use the value in \(loser.title), remove \(name) from \(winner.title)",
           "要使用 \(loser.title) 中的值，请从 \(winner.title) 中去掉 \(name)"),
         evidence: [description(of: item, shows: key + ":")]
-          + account.specification(isEnv ? "name: " + name : "envFrom:"))
+          + account.specEvidence(isEnv ? "name: " + name : "envFrom:"))
     }
     return nil
   }

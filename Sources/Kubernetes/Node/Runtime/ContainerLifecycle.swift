@@ -11,7 +11,7 @@ package enum ContainerLifecycle {
     var spec = spec
     let place = spec.place
     let lookup = ProgramLookup(
-      view: spec.fileView(kernelMounts: []), disks: env.files, folder: spec.folder,
+      view: spec.fileView(kernelMounts: []), disks: env.files, folder: spec.workingDirectory,
       searchPath: spec.variables["PATH"] ?? "", image: spec.image, registry: env.registry)
     var followsScript: Bool = !spec.script.isEmpty && spec.words.first != spec.script
     if followsScript, lookup.search.isLost(spec.script) {

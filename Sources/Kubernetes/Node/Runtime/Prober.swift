@@ -143,7 +143,7 @@ package enum Prober {
     if !check.isSecure, server.servesOnlyTLS {
       return (.response(400), "HTTP probe failed with statuscode: 400")
     }
-    for _ in 0..<KubeletProbe.mostRedirects {
+    for _ in 0..<KubeletProbe.redirectLimit {
       let request = KubeletProbe.request(
         path, to: "\(check.host):\(check.port)", headers: check.headers)
       let found = env.roundTrip(

@@ -12,7 +12,7 @@ package enum ContainerLogging {
   }
 
   package static func appendLog(
-    _ lines: [ServerHost.LogPiece], at place: ProcessContext.Place,
+    _ lines: [ServerHost.LogEntry], at place: ProcessContext.Place,
     _ env: inout some RuntimeEnvironment
   ) {
     if lines.isEmpty { return }

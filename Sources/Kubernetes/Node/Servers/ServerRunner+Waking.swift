@@ -7,7 +7,7 @@ extension ServerRunner {
   /// - Parameter print: Receives the server's output.
   package static func wake<Environment: ServerEnvironment>(
     server index: Int, at place: ProcessContext.Place, cause: EventID, _ env: inout Environment,
-    print: ([ServerHost.LogPiece], inout Environment) -> Void
+    print: ([ServerHost.LogEntry], inout Environment) -> Void
   ) {
     guard let container = env.runtimeContainer(at: place) else { return }
     let before: RunningServer = env.servers(at: place)[index]
@@ -15,13 +15,13 @@ extension ServerRunner {
     while true {
       var running: RunningServer = before
       var host: ServerHost = makeHost(
-        container, place, running.arguments, running.folder, ports: running.ports,
+        container, place, running.arguments, running.workingDirectory, ports: running.ports,
         answers: answers, env)
       host.bindings = running.bindings
       host.isDataLocked = DataLocks.isLocked(for: type(of: running.server), at: place, &env)
       var status: Int32?
       do throws(ServerHalt) { try running.server.wake(&host) } catch {
-        if case .waiting = error, let question = host.question, answers.count < 100 {
+        if case .waiting = error, let question = host.pendingRequest, answers.count < 100 {
           answers.append(env.answer(question, from: place, depth: 0))
           continue
         }

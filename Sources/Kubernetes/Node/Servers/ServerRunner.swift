@@ -79,7 +79,7 @@ package enum ServerRunner {
       let script: String = container.image?.entrypoint.first ?? "sh"
       let message: String = "\(script): exec: \(program): not found\n"
       return ServerStart(
-        server: nil, status: 127, log: [ServerHost.LogPiece(text: message, isError: true)],
+        server: nil, status: 127, log: [ServerHost.LogEntry(text: message, isError: true)],
         failure: .exec(program, .missing))
     }
     for limitation in container.image.map({ ImageLimitations.ignored(variables, by: $0) }) ?? [] {
@@ -90,7 +90,7 @@ package enum ServerRunner {
       let file = checkFiles(of: image, words, at: place, process: process, &env)
     {
       return ServerStart(
-        server: nil, status: 1, log: [ServerHost.LogPiece(text: file.error + "\n", isError: true)],
+        server: nil, status: 1, log: [ServerHost.LogEntry(text: file.error + "\n", isError: true)],
         failure: .open(file.path, .missing))
     }
     var answers: [UpstreamResponse] = []
@@ -102,7 +102,7 @@ package enum ServerRunner {
         host.isDataLocked = DataLocks.isLocked(for: type, at: place, &env)
       }
       host.isRealistic = env.switches.hasRealisticServers
-      host.isFromScript = container.hasScript && process == nil || line.followsScript
+      host.isFromEntrypoint = container.hasScript && process == nil || line.followsScript
       do throws(ServerHalt) {
         let server: any Server
         if container.image?.isPlaceholder == true {
@@ -128,7 +128,7 @@ package enum ServerRunner {
         if host.isDetached, process == nil {
           return ServerStart(server: nil, status: 0, log: host.log)
         }
-        var log: [ServerHost.LogPiece] = host.log
+        var log: [ServerHost.LogEntry] = host.log
         if let (seconds, count) = host.initialization {
           running.initialize(until: env.now + .seconds(seconds), thenLogging: Array(log[count...]))
           log.removeSubrange(count...)
@@ -147,7 +147,7 @@ package enum ServerRunner {
             server: nil, status: status, log: host.log, waited: host.waited,
             failure: status == 0 ? nil : host.failure)
         }
-        guard let question = host.question, answers.count < 100 else {
+        guard let question = host.pendingRequest, answers.count < 100 else {
           return ServerStart(server: nil, status: 1, log: host.log)
         }
         answers.append(env.answer(question, from: place, depth: 0))
@@ -250,7 +250,8 @@ package enum ServerRunner {
     // A stopped process runs no handler.
     if all[index].isFrozen, signal != "KILL" { return }
     var host = makeHost(
-      container, place, all[index].arguments, all[index].folder, ports: all[index].ports, env)
+      container, place, all[index].arguments, all[index].workingDirectory, ports: all[index].ports,
+      env)
     host.isFirstProcess = env.isFirstProcess(all[index], at: place)
     host.bindings = all[index].bindings
     do throws(ServerHalt) {
@@ -286,7 +287,8 @@ package enum ServerRunner {
     if var main = env.servers(at: place).first(where: { $0.starter == nil }),
       let container = env.runtimeContainer(at: place)
     {
-      var host = makeHost(container, place, main.arguments, main.folder, opensFiles: false, env)
+      var host = makeHost(
+        container, place, main.arguments, main.workingDirectory, opensFiles: false, env)
       host.isFirstProcess = true
       // This is a dry run without files, so a server that logs anything is assumed to shut down.
       if (try? main.server.receive(signal: "TERM", &host)) != nil, host.log.isEmpty { return false }
@@ -326,27 +328,27 @@ package enum ServerRunner {
     guard let index = all.index(serving: request.port),
       let container = env.runtimeContainer(at: place)
     else { return .refused }
-    if all[index].isFrozen { return .answered(.more) }
+    if all[index].isFrozen { return .answered(.incomplete) }
     var host = makeHost(
-      container, place, all[index].arguments, all[index].folder, ports: all[index].ports,
+      container, place, all[index].arguments, all[index].workingDirectory, ports: all[index].ports,
       answers: answers,
       opensFiles: all[index].server.opensFiles(at: env.now.unixSeconds)
         || !Shortcut.unreadFiles.isEnabled, env)
     do throws(ServerHalt) {
       let answer = try all[index].server.answer(request, &host)
       // The request is incomplete and will be delivered again in full, so discard any effects.
-      if answer == .more { return .answered(.more) }
+      if answer == .incomplete { return .answered(.incomplete) }
       env.writeFiles(host.files.changes)
       report(host, at: place, &env)
       env.note(work: host.work, at: place)
       decided(host.decision)
-      if type(of: all[index].server).remembers { env.runtime.servers[place] = all }
+      if type(of: all[index].server).isStateful { env.runtime.servers[place] = all }
       ContainerLogging.appendLog(host.log, at: place, &env)
       return .answered(answer)
     } catch {
       guard case .exit(let status) = error else {
         decided(host.decision)
-        return host.question.map { .waits($0) } ?? .refused
+        return host.pendingRequest.map { .waits($0) } ?? .refused
       }
       env.writeFiles(host.files.changes)
       report(host, at: place, &env)
@@ -366,10 +368,11 @@ package enum ServerRunner {
       let container = env.runtimeContainer(at: place), !all[index].isFrozen
     else { return .open }
     var host = makeHost(
-      container, place, all[index].arguments, all[index].folder, ports: all[index].ports, env)
+      container, place, all[index].arguments, all[index].workingDirectory, ports: all[index].ports,
+      env)
     let greeting = all[index].server.greet(hello, on: port, &host)
     report(host, at: place, &env)
-    if type(of: all[index].server).remembers { env.runtime.servers[place] = all }
+    if type(of: all[index].server).isStateful { env.runtime.servers[place] = all }
     ContainerLogging.appendLog(host.log, at: place, &env)
     return greeting
   }

@@ -42,7 +42,7 @@ package enum DynamicProvisioning {
     guard let index = env.provisioners.firstIndex(where: { $0.place == place }) else { return }
     let name: String = env.provisioners.remove(at: index).name
     guard let next = provisioner(named: name, &env) else { return }
-    env.provisioners[next].underWay = []
+    env.provisioners[next].claimsInProgress = []
     env.provisioners[next].isRetryDue = false
     resync(cause: nil, &env)
   }
@@ -142,12 +142,12 @@ package enum DynamicProvisioning {
       guard claim.spec.volumeName.isEmpty, !claim.metadata.isBeingDeleted,
         let name = claim.metadata.annotations[VolumeBinder.provisioner],
         let index = provisioner(named: name, &env),
-        !env.provisioners[index].underWay.contains(claim.uid),
+        !env.provisioners[index].claimsInProgress.contains(claim.uid),
         let storageClass = storageClass(of: claim, env),
         storageClass.volumeBindingMode != "WaitForFirstConsumer"
           || claim.metadata.annotations[VolumeBinder.selectedNode] != nil
       else { return }
-      env.provisioners[index].underWay.append(claim.uid)
+      env.provisioners[index].claimsInProgress.append(claim.uid)
       env.scheduleWake(
         .provision(claim.key, isReady: false), ofProvisioner: name,
         afterMicroseconds: Effects.messageDelay, cause: cause)
@@ -239,7 +239,7 @@ package enum DynamicProvisioning {
   ) {
     guard let claim = env.api.store.get(PersistentVolumeClaim.self, key) else { return }
     guard claim.spec.volumeName.isEmpty, let storageClass = storageClass(of: claim, env) else {
-      return env.provisioners[index].underWay.removeAll { $0 == claim.uid }
+      return env.provisioners[index].claimsInProgress.removeAll { $0 == claim.uid }
     }
     func recordEvent(_ reason: String, _ message: String, isWarning: Bool = false) {
       let draft = EventDraft(object: claim, reason: reason, message: message, isWarning: isWarning)
@@ -261,7 +261,7 @@ package enum DynamicProvisioning {
         .provisioner(env.provisioners[index].name), .provision(key, isReady: true),
         after: .seconds(env.provisioners[index].disks == .sharedFolders ? 0 : 2))
     }
-    env.provisioners[index].underWay.removeAll { $0 == claim.uid }
+    env.provisioners[index].claimsInProgress.removeAll { $0 == claim.uid }
     let node =
       claim.metadata.annotations[VolumeBinder.selectedNode] ?? env.kubelets.names.first ?? ""
     var request = Request(.create, Catalog.volumes)

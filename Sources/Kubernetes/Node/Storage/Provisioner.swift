@@ -25,7 +25,7 @@ package struct Provisioner: Sendable {
   package let place: ProcessContext.Place?
   var recorder: EventRecorder
   /// The UIDs of the claims that are being provisioned.
-  var underWay: [String] = []
+  var claimsInProgress: [String] = []
   var isRetryDue: Bool = false
 
   init?(program: String, at place: ProcessContext.Place) {

@@ -14,7 +14,8 @@ extension VolumeMounter {
     var found = [Reason]()
     for volume in pod.spec.volumes where pod.spec.uses(volume) {
       if volume.isExternal { mount(volume, of: pod, on: pod.spec.nodeName, &result, &trial) }
-      guard let (item, key) = VolumeContents.gap(in: volume, worker.configuration) else { continue }
+      guard let (item, key) = VolumeContents.firstMissingReference(in: volume, worker.configuration)
+      else { continue }
       let kind = item.source.kind
       let name = ObjectKey(pod.namespace, item.name)
       let table = env.api.store.tables[kind]

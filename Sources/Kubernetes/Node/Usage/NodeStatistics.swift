@@ -78,7 +78,7 @@ extension NodeStatistics {
     _ env: some UsageEnvironment
   ) -> ContainerEntry {
     let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: container.name)
-    let quota = env.runtime.cpuShares[place] ?? CPUQuota()
+    let quota = env.runtime.cpuQuotas[place] ?? CPUQuota()
     let serving = min(quota.rate(at: env.now.microseconds), 1_000_000_000) * 1_000
     let current = ResourceUsage.containerUsage(at: place, serving: serving, env)
     let startedAt = container.startedAt ?? env.now

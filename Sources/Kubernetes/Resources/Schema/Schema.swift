@@ -124,7 +124,7 @@ extension Modeled {
   private mutating func decode(_ members: Fields) throws(DecodingFailure) {
     let schema = Self.schema
     for (name, value) in members {
-      guard let index = schema.structure.place(of: name) else { continue }
+      guard let index = schema.structure.index(of: name) else { continue }
       do throws(DecodingFailure) { try schema.fields[index].write(&self, value) } catch {
         var failure = error
         failure.path.insert(name, at: 0)

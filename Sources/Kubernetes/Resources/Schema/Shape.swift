@@ -54,7 +54,7 @@ public final class Structure: Sendable {
     return newer.contains { $0.minor > minor && $0.field.name == name } ? nil : self[name]
   }
 
-  public func place(of name: String) -> Int? { indexes[name] }
+  public func index(of name: String) -> Int? { indexes[name] }
 }
 
 /// How a strategic merge patch and server-side apply treat a list or a struct.

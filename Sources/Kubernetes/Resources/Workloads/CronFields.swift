@@ -18,9 +18,9 @@ struct CronFields: Hashable, Sendable {
       throw CronError(
         "expected exactly 5 fields, found \(fields.count): [\(fields.joined(separator: " "))]")
     }
-    minutes = try Self.bits(fields[0], CronBounds(least: 0, most: 59))
-    hours = try Self.bits(fields[1], CronBounds(least: 0, most: 23))
-    days = try Self.bits(fields[2], CronBounds(least: 1, most: 31))
+    minutes = try Self.bits(fields[0], CronBounds(minimum: 0, maximum: 59))
+    hours = try Self.bits(fields[1], CronBounds(minimum: 0, maximum: 23))
+    days = try Self.bits(fields[2], CronBounds(minimum: 1, maximum: 31))
     months = try Self.bits(fields[3], .months)
     weekdays = try Self.bits(fields[4], .weekdays)
   }
@@ -35,8 +35,8 @@ struct CronFields: Hashable, Sendable {
   private static func range(_ text: String, _ bounds: CronBounds) throws(CronError) -> UInt64 {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { String($0) }
     let ends = parts[0].split(separator: "-", omittingEmptySubsequences: false).map { String($0) }
-    var start = bounds.least
-    var end = bounds.most
+    var start = bounds.minimum
+    var end = bounds.maximum
     var starBit = star
     if ends[0] != "*", ends[0] != "?" {
       start = try bounds.number(ends[0])
@@ -48,17 +48,17 @@ struct CronFields: Hashable, Sendable {
     switch parts.count {
     case 1: break
     case 2:
-      step = try CronBounds.whole(parts[1])
-      if ends.count == 1 { end = bounds.most }
+      step = try CronBounds.integer(parts[1])
+      if ends.count == 1 { end = bounds.maximum }
       if step > 1 { starBit = 0 }
     default: throw CronError("too many slashes: \(text)")
     }
     func failure(_ what: String) -> CronError { CronError("\(what): \(text)") }
-    if start < bounds.least {
-      throw failure("beginning of range (\(start)) below minimum (\(bounds.least))")
+    if start < bounds.minimum {
+      throw failure("beginning of range (\(start)) below minimum (\(bounds.minimum))")
     }
-    if end > bounds.most {
-      throw failure("end of range (\(end)) above maximum (\(bounds.most))")
+    if end > bounds.maximum {
+      throw failure("end of range (\(end)) above maximum (\(bounds.maximum))")
     }
     if start > end {
       throw failure("beginning of range (\(start)) beyond end of range (\(end))")
@@ -117,25 +117,25 @@ struct CronFields: Hashable, Sendable {
 
 /// The range of a cron field's values, and their names.
 struct CronBounds {
-  var least: Int
-  var most: Int
-  /// The names of consecutive values, starting with `least`.
+  var minimum: Int
+  var maximum: Int
+  /// The names of consecutive values, starting with `minimum`.
   var names: [String] = []
 
   static let months = CronBounds(
-    least: 1, most: 12,
+    minimum: 1, maximum: 12,
     names: [
       "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec",
     ])
   static let weekdays = CronBounds(
-    least: 0, most: 6, names: ["sun", "mon", "tue", "wed", "thu", "fri", "sat"])
+    minimum: 0, maximum: 6, names: ["sun", "mon", "tue", "wed", "thu", "fri", "sat"])
 
   func number(_ text: String) throws(CronError) -> Int {
-    if let index = names.firstIndex(of: text.lowercased()) { return least + index }
-    return try Self.whole(text)
+    if let index = names.firstIndex(of: text.lowercased()) { return minimum + index }
+    return try Self.integer(text)
   }
 
-  static func whole(_ text: String) throws(CronError) -> Int {
+  static func integer(_ text: String) throws(CronError) -> Int {
     guard let number = Int(text) else {
       let digits = text.first == "-" || text.first == "+" ? text.utf8.dropFirst() : text.utf8[...]
       let isLong = !digits.isEmpty && digits.allSatisfy(isDigit)

@@ -118,7 +118,7 @@ struct NodeChoice: Sendable {
         .field("status.nominatedNodeName"),
         Text("preemption had made room for the pod there", "抢占已在该节点上为 Pod 腾出了空间"))
     }
-    if demand.content.nodeNeeds.names?.count == 1 {
+    if demand.content.requiredNodeAffinity.names?.count == 1 {
       let owner: String = demand.content.ownerName
       return .rule(
         .selector("nodeAffinity"),
@@ -153,13 +153,13 @@ struct NodeChoice: Sendable {
       let taint: String = TaintToleration.untolerated(node, demand.content.tolerations)?.text ?? ""
       return (.field("spec.tolerations"), Text("had the taint " + taint, "有污点 " + taint))
     case NodeAffinity.name:
-      let (field, wanted): (String, String) = demand.content.nodeNeeds.unmet(by: node)
+      let (field, wanted): (String, String) = demand.content.requiredNodeAffinity.unmet(by: node)
       return (
         .selector(field), Text("did not match the \(field) \(wanted)", "不满足 \(field) \(wanted)")
       )
     case NodePorts.name: return (.field("hostPort"), Text("had the host port in use", "宿主机端口已被占用"))
     case NodeResourcesFit.name:
-      guard let name = rejection.scarce.first else {
+      guard let name = rejection.insufficientResources.first else {
         return (.resource("pods"), Text("had too many pods", "Pod 数已满"))
       }
       let request: String = name + ": " + (pod.requests[name]?.text ?? "")
@@ -212,7 +212,7 @@ struct NodeChoice: Sendable {
       )
     case PodTopologySpread.name:
       let keys: String = demand.content.preferredSpread.map(\.topologyKey).joined(separator: ", ")
-      let zone: String = PodTopologySpread.SystemRules.zoneLabel
+      let zone: String = PodTopologySpread.DefaultConstraints.zoneLabel
       let location: Text =
         winner.node.metadata.labels[zone] == rival.node.metadata.labels[zone]
         ? Text("it", "该节点") : Text("it or its zone", "该节点或其可用区")

@@ -81,7 +81,7 @@ extension InterPodAffinity {
 
     func filter(_ demand: PodDemand.Content, _ info: NodeRecord) -> Rejection? {
       let labels = info.node.metadata.labels
-      if !isNear(labels) {
+      if !satisfiesAffinity(labels) {
         return Rejection(name, .unresolvable, "node(s) didn't match pod affinity rules")
       }
       for term in demand.requiredAntiAffinity {
@@ -101,7 +101,7 @@ extension InterPodAffinity {
     }
 
     /// True if a node with these labels satisfies the pod's required affinity.
-    func isNear(_ labels: StringMap) -> Bool {
+    func satisfiesAffinity(_ labels: StringMap) -> Bool {
       var hasMatchingPods = true
       for term in demand.requiredAffinity {
         guard let value = labels[term.topologyKey] else { return false }

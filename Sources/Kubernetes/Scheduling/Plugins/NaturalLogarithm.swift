@@ -25,7 +25,7 @@ enum NaturalLogarithm {
   }
 
   /// Rounds a nonnegative fixed-point value to an integer, with halves rounded up as in Go's
-  /// `math.Round`.
+  /// `math.SearchResult`.
   static func rounded(_ fixed: Int128) -> Int64 {
     Int64((fixed + one / 2) >> fractionBits)
   }

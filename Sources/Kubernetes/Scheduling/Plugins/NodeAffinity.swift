@@ -8,16 +8,18 @@ enum NodeAffinity {
 
   /// Restricts the search to the nodes that the pod's terms select by name, if they do.
   static func prepare(_ cycle: inout Cycle) {
-    guard let names = cycle.demand.nodeNeeds.names else { return }
+    guard let names = cycle.demand.requiredNodeAffinity.names else { return }
     if names.isEmpty {
-      cycle.obstacle = Rejection(name, .unresolvable, "pod affinity terms conflict")
+      cycle.preFilterRejection = Rejection(name, .unresolvable, "pod affinity terms conflict")
     } else {
       cycle.onlyNodes = (names, name)
     }
   }
 
   static func filter(_ demand: PodDemand.Content, _ info: NodeRecord) -> Rejection? {
-    if demand.nodeNeeds.isEmpty || demand.nodeNeeds.match(info.node) { return nil }
+    if demand.requiredNodeAffinity.isEmpty || demand.requiredNodeAffinity.match(info.node) {
+      return nil
+    }
     return Rejection(name, .unresolvable, "node(s) didn't match Pod's node affinity/selector")
   }
 

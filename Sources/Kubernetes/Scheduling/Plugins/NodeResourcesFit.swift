@@ -10,7 +10,7 @@ enum NodeResourcesFit {
   static func filter(_ demand: PodDemand.Content, _ info: NodeRecord) -> Rejection? {
     let requests = demand.requests
     let isFull = info.pods.count + 1 > info.allowedPods
-    if requests.isNothing && !isFull { return nil }
+    if requests.isZero && !isFull { return nil }
     let lacksCPU = requests.cpu > 0 && requests.cpu > info.allocatable.cpu -| info.requested.cpu
     let lacksMemory =
       requests.memory > 0 && requests.memory > info.allocatable.memory -| info.requested.memory
@@ -28,7 +28,7 @@ enum NodeResourcesFit {
     guard isFull || !scarce.isEmpty else { return nil }
     var rejection = Rejection(
       name, .unschedulable, (isFull ? ["Too many pods"] : []) + scarce.map { "Insufficient " + $0 })
-    rejection.scarce = scarce
+    rejection.insufficientResources = scarce
     return rejection
   }
 

@@ -5,7 +5,7 @@ extension PodTopologySpread {
   /// Scores nodes by the default constraints, which spread the pods of a Service or workload over
   /// nodes and zones if they have no constraints of their own (`systemDefaultConstraints` in
   /// plugin.go). The pod counts are updated incrementally as nodes change.
-  struct SystemRules: Sendable {
+  struct DefaultConstraints: Sendable {
     static let zoneLabel = "topology.kubernetes.io/zone"
     private static let hostSkew: Int64 = 3
     private static let zoneSkew: Int64 = 5
@@ -72,7 +72,7 @@ extension PodTopologySpread {
           totals.append(0)
         }
         // Pods on nodes where this one cannot be do not count for the zone.
-        if counts(info.node, rule, demand) {
+        if includesNode(info.node, rule, demand) {
           topology.zone = Int16(zoneIndex)
           totals[zoneIndex] += pods
         }

@@ -43,7 +43,8 @@ extension PodTopologySpread {
     }
 
     private mutating func count(_ info: NodeRecord, _ demand: PodDemand.Content) {
-      for rule in rules where rule.topologyKey != hostname && counts(info.node, rule, demand) {
+      for rule in rules where rule.topologyKey != hostname && includesNode(info.node, rule, demand)
+      {
         let value = info.node.metadata.labels[rule.topologyKey] ?? ""
         let domain = Domain(key: rule.topologyKey, value: value)
         guard tally.index(of: domain) != nil else { continue }

@@ -51,9 +51,10 @@ enum PodTopologySpread {
   }
 
   /// True if a rule's `nodeAffinityPolicy` and `nodeTaintsPolicy` include the node in its counts.
-  static func counts(_ node: Object<Node>, _ rule: SpreadRule, _ demand: PodDemand.Content) -> Bool
+  static func includesNode(_ node: Object<Node>, _ rule: SpreadRule, _ demand: PodDemand.Content)
+    -> Bool
   {
-    if rule.honorsNodeAffinity, !demand.nodeNeeds.match(node) { return false }
+    if rule.honorsNodeAffinity, !demand.requiredNodeAffinity.match(node) { return false }
     return !rule.honorsTaints || TaintToleration.untolerated(node, demand.tolerations) == nil
   }
 }
@@ -74,7 +75,7 @@ extension PodTopologySpread {
       for info in snapshot.nodes where hasAllLabels(info.node, rules) {
         // If two rules share a topology key, the later count overwrites the earlier, as upstream.
         var counted: [(domain: Domain, count: Int64)] = []
-        for rule in rules where counts(info.node, rule, demand) {
+        for rule in rules where includesNode(info.node, rule, demand) {
           let domain = Domain(
             key: rule.topologyKey, value: info.node.metadata.labels[rule.topologyKey] ?? "")
           let count = rule.count(on: info, namespace: demand.namespace)
@@ -118,7 +119,8 @@ extension PodTopologySpread {
     ) {
       let metadata = other.pod.metadata
       guard metadata.namespace == demand.namespace, hasAllLabels(node, rules) else { return }
-      for rule in rules where rule.matcher.matches(metadata.labels) && counts(node, rule, demand) {
+      for rule in rules
+      where rule.matcher.matches(metadata.labels) && includesNode(node, rule, demand) {
         let value = node.metadata.labels[rule.topologyKey] ?? ""
         tally.add(sign, to: Domain(key: rule.topologyKey, value: value))
       }

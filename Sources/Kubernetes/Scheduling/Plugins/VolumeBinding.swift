@@ -61,7 +61,7 @@ enum VolumeBinding {
   }
 
   private static func rejectPod(_ cycle: inout Cycle, _ reason: String) {
-    cycle.obstacle = Rejection(name, .unresolvable, reason)
+    cycle.preFilterRejection = Rejection(name, .unresolvable, reason)
   }
 
   static func filter(_ info: NodeRecord, _ state: State, _ storage: StorageView) -> Rejection? {

@@ -8,7 +8,7 @@ enum VolumeRestrictions {
   static func prepare(_ cycle: inout Cycle, _ snapshot: NodeSnapshot) {
     for name in cycle.demand.claims
     where snapshot.storage.claims[ObjectKey(cycle.demand.namespace, name)] == nil {
-      cycle.obstacle = Rejection(
+      cycle.preFilterRejection = Rejection(
         Self.name, .unresolvable, "persistentvolumeclaim \"\(name)\" not found")
       return
     }

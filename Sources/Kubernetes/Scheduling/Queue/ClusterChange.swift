@@ -10,7 +10,7 @@ enum ClusterChange: Sendable {
   /// True when a pod should be retried, according to the queueing hints of the plugins that
   /// rejected it.
   func helps(_ entry: SchedulingQueue.Entry, _ snapshot: NodeSnapshot) -> Bool {
-    let objectors = entry.objectors
+    let objectors = entry.rejectingPlugins
     func wasRejectedBy(_ plugins: [String]) -> Bool { objectors.contains { plugins.contains($0) } }
     switch self {
     case .node(let slot):

@@ -20,12 +20,12 @@ package struct SchedulingQueue: Sendable {
   struct Entry: Sendable {
     var pod: Object<Pod>
     var demand: PodDemand
-    var place = Subqueue.active
+    var subqueue = Subqueue.active
     var attempts = 0
     /// When the pod last became active or unschedulable.
     var since = Instant.zero
     /// The plugins that rejected the pod in its last attempt.
-    var objectors: [String] = []
+    var rejectingPlugins: [String] = []
     /// A serial number for the pod's latest move, which identifies its current list item.
     var ticket = 0
   }
@@ -66,7 +66,7 @@ package struct SchedulingQueue: Sendable {
   mutating func activate(_ key: ObjectKey, at now: Instant) {
     guard var entry = entries[key] else { return }
     lastTicket += 1
-    entry.place = .active
+    entry.subqueue = .active
     entry.ticket = lastTicket
     entry.since = now
     let priority = entry.demand.content.priority
@@ -82,7 +82,8 @@ package struct SchedulingQueue: Sendable {
   mutating func next() -> ObjectKey? {
     for index in lanes.indices {
       while let first = lanes[index].waiting.popFirst() {
-        guard let entry = entries[first.key], entry.ticket == first.ticket, entry.place == .active
+        guard let entry = entries[first.key], entry.ticket == first.ticket,
+          entry.subqueue == .active
         else { continue }
         entries[first.key]?.attempts += 1
         return first.key
@@ -93,13 +94,13 @@ package struct SchedulingQueue: Sendable {
   }
 
   /// Moves a pod to the unschedulable list.
-  mutating func park(_ key: ObjectKey, _ objectors: [String], at now: Instant) {
+  mutating func markUnschedulable(_ key: ObjectKey, _ objectors: [String], at now: Instant) {
     guard var entry = entries[key] else { return }
     lastTicket += 1
-    entry.place = .unschedulable
+    entry.subqueue = .unschedulable
     entry.ticket = lastTicket
     entry.since = now
-    entry.objectors = objectors
+    entry.rejectingPlugins = objectors
     entries[key] = entry
     unschedulable.append((key, lastTicket))
   }
@@ -114,7 +115,7 @@ package struct SchedulingQueue: Sendable {
       return nil
     }
     lastTicket += 1
-    entries[key]?.place = .backoff
+    entries[key]?.subqueue = .backoff
     entries[key]?.ticket = lastTicket
     backoffs.insert(Backoff(until: until, ticket: lastTicket, key: key))
     return until - now
@@ -129,7 +130,7 @@ package struct SchedulingQueue: Sendable {
   mutating func endBackoffs(at now: Instant) {
     while let first = backoffs.min, first.until <= now {
       _ = backoffs.popMin()
-      if let entry = entries[first.key], entry.ticket == first.ticket, entry.place == .backoff {
+      if let entry = entries[first.key], entry.ticket == first.ticket, entry.subqueue == .backoff {
         activate(first.key, at: now)
       }
     }

@@ -60,5 +60,5 @@ package struct Amounts: Hashable, Sendable {
     for scalar in other.scalars { self[scalar.name] &+= sign * scalar.amount }
   }
 
-  var isNothing: Bool { cpu == 0 && memory == 0 && storage == 0 && scalars.isEmpty }
+  var isZero: Bool { cpu == 0 && memory == 0 && storage == 0 && scalars.isEmpty }
 }

@@ -96,7 +96,7 @@ package struct NodeRecord: Sendable {
     }
   }
 
-  func place(of key: ObjectKey) -> Int? {
+  func podIndex(of key: ObjectKey) -> Int? {
     pods.firstIndex { $0.pod.metadata.name == key.name && $0.pod.namespace == key.namespace }
   }
 }

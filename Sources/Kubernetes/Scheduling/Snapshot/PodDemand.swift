@@ -30,7 +30,7 @@ extension PodDemand {
     let scoredCPU: Int64
     let scoredMemory: Int64
     let tolerations: [Toleration]
-    let nodeNeeds: RequiredNodeAffinity
+    let requiredNodeAffinity: RequiredNodeAffinity
     let preferredNodes: [NodePreference]
     let hostPorts: [HostPort]
     let images: [String]
@@ -66,7 +66,7 @@ extension PodDemand.Content {
     scoredCPU = Amounts.counted(scored["cpu"]?.milliValue ?? 0)
     scoredMemory = Amounts.counted(scored["memory"]?.value ?? 0)
     tolerations = spec.tolerations
-    nodeNeeds = RequiredNodeAffinity(spec)
+    requiredNodeAffinity = RequiredNodeAffinity(spec)
     let preferred = spec.affinity?.nodeAffinity?.preferred ?? []
     preferredNodes = preferred.compactMap(NodePreference.init)
     hostPorts = HostPort.all(of: spec)

@@ -113,7 +113,9 @@ struct BuildContext {
       walk.isTruncated = true
     }
     walk.count += entries.count
-    let isOnDisk = entries.contains { system.known(root + relativePath + "/" + $0.name) == nil }
+    let isOnDisk = entries.contains {
+      system.simulatedFile(root + relativePath + "/" + $0.name) == nil
+    }
     let modes = isOnDisk ? try system.diskModes(in: root + relativePath) : [:]
     try system.prefetch(entries.filter { !$0.isFolder }.map { root + relativePath + "/" + $0.name })
     for (name, isFolder) in entries {

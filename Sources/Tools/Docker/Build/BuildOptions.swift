@@ -42,17 +42,17 @@ struct BuildOptions {
       case let dockerfilePath: dockerfilePath
       }
     target = flags.string("target")
-    labels = StringMap(flags.list("label").map(OrderFlags.pair))
+    labels = StringMap(flags.list("label").map(RunFlags.splitAssignment))
     usesCache = !flags.bool("no-cache")
     uncachedStages = flags.list("no-cache-filter").map { $0.lowercased() }
     pulls = flags.bool("pull")
     network = flags.string("network").isEmpty ? "default" : flags.string("network")
     hosts = flags.list("add-host")
-    contexts = StringMap(flags.list("build-context").map(OrderFlags.pair))
+    contexts = StringMap(flags.list("build-context").map(RunFlags.splitAssignment))
     tags = flags.list("tag")
     pushes = flags.bool("push")
     for argument in flags.list("build-arg") {
-      let (name, value) = OrderFlags.pair(argument)
+      let (name, value) = RunFlags.splitAssignment(argument)
       arguments[name] = argument == name ? docker.system.session.environment[name] : value
     }
     for secret in flags.list("secret") { try read(secret: secret, &docker) }
@@ -76,7 +76,7 @@ struct BuildOptions {
   }
 
   private static func fields(_ text: String) -> StringMap {
-    StringMap(text.split(separator: ",").map { OrderFlags.pair(String($0)) })
+    StringMap(text.split(separator: ",").map { RunFlags.splitAssignment(String($0)) })
   }
 
   /// Reads a `--secret`. If it has no source, its ID names an environment variable or, failing
@@ -130,8 +130,8 @@ struct BuildOptions {
 
   private func validate(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) {
     for tag in tags {
-      guard !Reference.isValid(tag) else { continue }
-      let isValidInLowercase = Reference.isValid(tag.lowercased())
+      guard !ReferenceGrammar.isValid(tag) else { continue }
+      let isValidInLowercase = ReferenceGrammar.isValid(tag.lowercased())
       let reason =
         isValidInLowercase ? "repository name must be lowercase" : "invalid reference format"
       throw .failure("ERROR: invalid tag \"\(tag)\": \(reason)")

@@ -13,7 +13,7 @@ struct BuildVerb: DockerVerb {
   ]
   let arguments = "[OPTIONS] PATH | URL | -"
   /// `run` checks the count instead, because the error must name `docker buildx build`.
-  let count = WordCount.any
+  let count = PositionalCount.any
   let flags = [
     FlagSpec("add-host", nil, .stringList), FlagSpec("build-context", nil, .stringArray),
     FlagSpec("build-arg", nil, .stringArray), FlagSpec("builder"), FlagSpec("file", "f"),
@@ -33,7 +33,9 @@ struct BuildVerb: DockerVerb {
   var flagLimitations: LimitationTable { BuildLimitations.flags }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    if let problem = WordCount.exactly(1).problem(flags.positional.count, "docker buildx build") {
+    if let problem = PositionalCount.exactly(1).problem(
+      flags.positional.count, "docker buildx build")
+    {
       docker.system.explain(
         Reason(
           .command, .invalid(.command),

@@ -64,7 +64,7 @@ extension Builder {
   private mutating func metadata(
     of name: String, _ step: DockerfileInstruction, _ docker: inout DockerClient
   ) throws(Halt) -> DockerImageConfiguration {
-    if let problem = Reference.problem(name) {
+    if let problem = ReferenceGrammar.problem(name) {
       docker.system.explain(emptyBase(in: step))
       throw failure("failed to parse stage name \(quoted(name)): \(problem)", at: step)
     }
@@ -92,7 +92,7 @@ extension Builder {
           ]
         }
         docker.system.reasons = docker.system.reasons.map {
-          $0.showing([listing(step)]).from(origin(of: step))
+          $0.showing([dockerfileEvidence(step)]).from(origin(of: step))
         }
         let reason: String
         if refusal.status != 404 {

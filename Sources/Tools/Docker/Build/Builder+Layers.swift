@@ -12,7 +12,7 @@ extension Builder {
     _ step: DockerfileInstruction, _ position: inout BuildPosition, _ docker: inout DockerClient
   ) throws(Halt) {
     let began = docker.system.now()
-    for (flag, _) in step.flags.map(OrderFlags.pair) {
+    for (flag, _) in step.flags.map(RunFlags.splitAssignment) {
       docker.system.report(BuildLimitations.instructionFlags["\(step.name) \(flag)"])
     }
     if step.changesFiles { position.number += 1 }
@@ -35,7 +35,7 @@ extension Builder {
     case "COPY", "ADD":
       (layer.files, layer.createdBy) = try copy(step, position, title, &docker)
       // Record the context folder if the step copies from it and it is not the Dockerfile's folder.
-      if !step.flags.map(OrderFlags.pair).contains(where: { $0.0.hasSuffix("from") }),
+      if !step.flags.map(RunFlags.splitAssignment).contains(where: { $0.0.hasSuffix("from") }),
         let folder = options.folder.map({ docker.system.absolute($0) }),
         folder != docker.system.absolute(dockerfilePath + "/..")
       {

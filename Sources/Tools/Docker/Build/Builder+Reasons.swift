@@ -6,7 +6,7 @@ import Tree
 // The explanations that `why` gives for a build: failed steps, cache misses and ignored arguments.
 extension Builder {
   /// A command that shows a step's line in the Dockerfile.
-  func listing(_ step: DockerfileInstruction) -> Evidence {
+  func dockerfileEvidence(_ step: DockerfileInstruction) -> Evidence {
     let path: String = options.file ?? "Dockerfile"
     let file: String = shellQuoted(path) == path ? path.fromHome : shellQuoted(path)
     let line: String =
@@ -39,7 +39,7 @@ extension Builder {
       fix: Text(
         "To build it, use --target \(stage.name) or COPY --from=\(stage.name)",
         "要构建它，请使用 --target \(stage.name) 或 COPY --from=\(stage.name)"),
-      evidence: [listing(stage.start)])
+      evidence: [dockerfileEvidence(stage.start)])
   }
 
   /// Explains a FROM whose image name uses a variable that has no value.
@@ -56,12 +56,12 @@ extension Builder {
         "第 \(step.lines.lowerBound) 行的 $\(name) 是空的，因为 FROM 只能使用第一个 FROM 之前且有值的 ARG"),
       fix: Text(
         "Put ARG \(name) at the top, with a default or --build-arg",
-        "把 ARG \(name) 放在文件开头，并给出默认值或 --build-arg"), evidence: [listing(step)])
+        "把 ARG \(name) 放在文件开头，并给出默认值或 --build-arg"), evidence: [dockerfileEvidence(step)])
   }
 
   private var unusedArgument: Reason? {
     let declared: [String] = dockerfile.instructions.filter { $0.name == "ARG" }.flatMap(\.words)
-      .map { OrderFlags.pair($0).0 }
+      .map { RunFlags.splitAssignment($0).0 }
     let name: String? = options.arguments.keys.first {
       !declared.contains($0) && globals[$0] == nil && !$0.uppercased().hasSuffix("_PROXY")
         && !$0.hasPrefix("BUILDKIT_") && $0 != "SOURCE_DATE_EPOCH"
@@ -87,7 +87,7 @@ extension Builder {
         "\(title) came from the cache, because neither its text nor an earlier layer changed; the cache ignores what a command would download or print",
         "\(title) 使用了缓存，因为它的文本和前面的层都没有变；缓存不考虑命令会下载或输出什么"), severity: .remark,
       fix: Text("To run it again, build with --no-cache", "要重新执行它，请在构建时加上 --no-cache"),
-      evidence: [listing(step)])
+      evidence: [dockerfileEvidence(step)])
   }
 
   /// Explains a cache miss by the input that differs from the last build of the same Dockerfile.
@@ -114,7 +114,7 @@ extension Builder {
           "\(cause.sentence.chinese)，其后的 \(title) 也就重新执行了"),
         fix: Text(
           "Copy only the dependency list before the install step, and the rest after it",
-          "安装之前只复制依赖清单，其余文件放到安装之后再复制"), evidence: cause.evidence + [listing(step)])
+          "安装之前只复制依赖清单，其余文件放到安装之后再复制"), evidence: cause.evidence + [dockerfileEvidence(step)])
     }
     var changed: Setting = .directive(step.name, file: dockerfilePath)
     var changedInput = Text("it or a step before it", "它或它前面的步骤")
@@ -139,7 +139,8 @@ extension Builder {
       "\(title) missed the cache because \(changedInput.english) changed",
       "\(title) 未命中缓存，因为\(changedInput.chinese)变了")
     return Reason(
-      .command, .applies(changed), sentence, severity: .remark, evidence: [listing(step)])
+      .command, .applies(changed), sentence, severity: .remark, evidence: [dockerfileEvidence(step)]
+    )
   }
 
   /// True for a dependency manifest, such as `requirements.txt` or `package.json`.
@@ -160,7 +161,7 @@ extension Builder {
           ".dockerignore 中的 \(line) 把 \(path) 排除在构建上下文之外"),
         fix: Text("Remove that line, or add an exception with !", "删除这一行，或用 ! 添加例外"),
         evidence: [
-          listing(step),
+          dockerfileEvidence(step),
           Evidence("cat " + shellQuoted(context?.ignoreFile ?? ".dockerignore"), shows: line),
         ])
     }
@@ -178,7 +179,7 @@ extension Builder {
         "\(step.name) 只能从\(root.chinese)的根目录起读取其中的文件，而那里没有 \(path)"),
       fix: Text(
         "Write the path from that root, or build with a context that contains the file and -f DOCKERFILE",
-        "写出从该根目录算起的路径，或改用包含该文件的上下文并用 -f 指定 Dockerfile"), evidence: [listing(step)]
+        "写出从该根目录算起的路径，或改用包含该文件的上下文并用 -f 指定 Dockerfile"), evidence: [dockerfileEvidence(step)]
     ).from(origin(of: step)).suggesting(zip(paths, names).first { $0.1 == near }?.0)
   }
 
@@ -206,13 +207,13 @@ extension Builder {
         "第 \(step.lines.lowerBound) 行的 $\(name) 是空的，因为只有 ENV 或同一阶段中靠前的 ARG 才能定义变量"),
       fix: Text(
         "Add ARG \(name) after that stage's FROM, or use ENV instead of export",
-        "在该阶段的 FROM 之后加上 ARG \(name)，或用 ENV 代替 export"), evidence: [listing(step)])
+        "在该阶段的 FROM 之后加上 ARG \(name)，或用 ENV 代替 export"), evidence: [dockerfileEvidence(step)])
   }
 
   /// Explains a failed RUN step by a mistake that is specific to Dockerfiles. Other causes come
   /// from the explanation for the step's container.
   func cause(
-    ofFailed step: DockerfileInstruction, _ ending: RunEnding, _ position: BuildPosition,
+    ofFailed step: DockerfileInstruction, _ ending: RunExit, _ position: BuildPosition,
     _ view: FileView
   ) -> Reason? {
     let stage = stages[position.stage]
@@ -241,7 +242,7 @@ extension Builder {
           "\(stage.base) is of another distribution, which installs packages with \(manager)",
           "\(stage.base) 属于另一种发行版，它用 \(manager) 安装软件包"),
         fix: Text("Use \(manager), or another base image", "改用 \(manager)，或换一个基础镜像"),
-        evidence: [listing(stage.start)])
+        evidence: [dockerfileEvidence(stage.start)])
     } else if lacks(["source"]), manager == "apt-get install",
       position.state.configuration.shell.isEmpty
     {
@@ -249,8 +250,8 @@ extension Builder {
         .command, .missing(.program("source"), namedBy: .directive("RUN", file: dockerfilePath)),
         Text("RUN uses /bin/sh, and only bash has source", "RUN 使用 /bin/sh，而只有 bash 才有 source"),
         fix: Text("Write . instead of source, or set SHELL", "把 source 改成 .，或设置 SHELL"),
-        evidence: [listing(step)])
-    } else if ending.stated == .missing(.file("/var/lib/apt/lists")) {
+        evidence: [dockerfileEvidence(step)])
+    } else if ending.reportedCause == .missing(.file("/var/lib/apt/lists")) {
       return Reason(
         .command,
         .missing(.file("/var/lib/apt/lists"), namedBy: .directive("RUN", file: dockerfilePath)),
@@ -258,21 +259,22 @@ extension Builder {
           "RUN installs without apt-get update, and base images have no package lists",
           "RUN 在安装之前没有执行 apt-get update，而基础镜像不带软件包列表"),
         fix: Text("Start that RUN with apt-get update &&", "在这条 RUN 开头加上 apt-get update &&"),
-        evidence: [listing(step)])
-    } else if ending.stated == .missing(.flag("-y")) {
+        evidence: [dockerfileEvidence(step)])
+    } else if ending.reportedCause == .missing(.flag("-y")) {
       return Reason(
         .command, .missing(.flag("-y"), namedBy: .directive("RUN", file: dockerfilePath)),
         Text("apt-get asks for confirmation, and a build has no input", "apt-get 要求确认，而构建没有输入"),
-        fix: Text("Add -y to apt-get install", "给 apt-get install 加上 -y"), evidence: [listing(step)]
+        fix: Text("Add -y to apt-get install", "给 apt-get install 加上 -y"),
+        evidence: [dockerfileEvidence(step)]
       )
-    } else if case .denied(.permission("install packages"), _)? = ending.stated {
+    } else if case .denied(.permission("install packages"), _)? = ending.reportedCause {
       return Reason(
         .command, .denied(.program(manager), by: .directive("USER", file: dockerfilePath)),
         Text(
           "RUN installs packages as USER \(user), but only root may",
           "RUN 以 USER \(user) 安装软件包，但这需要 root"),
         fix: Text("Put it before USER, or after USER root", "把它放到 USER 之前，或 USER root 之后"),
-        evidence: [listing(step)])
+        evidence: [dockerfileEvidence(step)])
     }
     guard let cdStep, cdStep.words.count == 2 else { return nil }
     let folders: [String] = [
@@ -291,7 +293,8 @@ extension Builder {
       Text(
         "RUN \(cdStep.text) lasts only for its own step, so this RUN starts in \(position.state.workingDirectory)",
         "RUN \(cdStep.text) 只对它自己那一步有效，因此这条 RUN 从 \(position.state.workingDirectory) 开始"),
-      fix: Text("Use WORKDIR instead of RUN cd", "用 WORKDIR 代替 RUN cd"), evidence: [listing(cdStep)]
+      fix: Text("Use WORKDIR instead of RUN cd", "用 WORKDIR 代替 RUN cd"),
+      evidence: [dockerfileEvidence(cdStep)]
     )
   }
 }

@@ -9,7 +9,7 @@ struct RunStep {
   let instruction: DockerfileInstruction
   /// The command and its arguments.
   var words: [String] = []
-  var order = DockerCreateOptions()
+  var createOptions = DockerCreateOptions()
   /// The files that the step's mounts provide. They do not become part of the image.
   var mounted: LayerWriter
   var mountPoints: [String] = []
@@ -21,10 +21,10 @@ struct RunStep {
 }
 
 /// How the command of a RUN step ended.
-struct RunEnding {
+struct RunExit {
   var exitCode: Int32 = 0
   /// The cause of the failure, if the program reported one.
-  var stated: Reason.Rule?
+  var reportedCause: Reason.Rule?
 }
 
 // RUN starts a container from the image built so far, and saves its file changes as a layer.
@@ -57,13 +57,13 @@ extension Builder {
     guard !run.words.isEmpty else { throw failure("arguments are required", at: step) }
     let environment = state.variables.map { "\($0.key)=\($0.value)" }
     let proxies = options.arguments.filter { Self.proxyArguments.contains($0.key.uppercased()) }
-    run.order.environment = proxies.map { "\($0.key)=\($0.value)" } + environment
-    run.order.network =
+    run.createOptions.environment = proxies.map { "\($0.key)=\($0.value)" } + environment
+    run.createOptions.network =
       step.flag("network").flatMap { $0 == "default" ? nil : $0 } ?? options.network
-    run.order.hosts = options.hosts
+    run.createOptions.hosts = options.hosts
     run.inputs +=
       (run.words + environment + step.flags
-      + [state.configuration.user, state.workingDirectory, run.order.network]).joined(
+      + [state.configuration.user, state.workingDirectory, run.createOptions.network]).joined(
         separator: "\0")
     for text in step.values(of: "mount") {
       let mount = try checking(step) { () throws(DockerfileError) in
@@ -72,7 +72,7 @@ extension Builder {
       try add(mount, to: &run, view, position, title, &docker)
     }
     // A volume would hide what is mounted below it.
-    run.order.mounts.removeAll { volume in
+    run.createOptions.mounts.removeAll { volume in
       run.mountPoints.contains { $0.hasPrefix(volume.target + "/") }
     }
     let arguments = state.arguments.map { "\($0)=\(state.variables[$0] ?? "")" }
@@ -99,7 +99,7 @@ extension Builder {
         return
       }
       if let name = mount.variable {
-        run.order.environment.append("\(name)=\(FileNode(secret).text ?? "")")
+        run.createOptions.environment.append("\(name)=\(FileNode(secret).text ?? "")")
         if mount.target == nil { return }
       }
       targetPath = mount.target ?? "/run/secrets/" + mount.id
@@ -136,7 +136,8 @@ extension Builder {
     run.mountPoints.append(target)
     if mount.kind == .cache { run.caches.append((cacheKey, target)) }
     if mount.isReadOnly, root.isFolder {
-      run.order.mounts.append(DockerMount(.volume, source: "", target: target, isReadOnly: true))
+      run.createOptions.mounts.append(
+        DockerMount(.volume, source: "", target: target, isReadOnly: true))
     }
   }
 
@@ -145,7 +146,7 @@ extension Builder {
     _ run: RunStep, _ position: BuildPosition, _ title: String, since began: Instant,
     _ docker: inout DockerClient
   ) throws(Halt) -> (files: FileTree, output: String) {
-    var ending = RunEnding()
+    var ending = RunExit()
     var (files, output, problem) = try runContainer(run, position.image, &ending, &docker)
     for (key, path) in run.caches {
       try saveCacheMount(path, of: [run.mounted.files, files], as: key, &docker)
@@ -196,7 +197,7 @@ extension Builder {
 
   /// Runs the step in a temporary container. `problem` is the error message if the step failed.
   private func runContainer(
-    _ run: RunStep, _ base: DockerImage, _ ending: inout RunEnding, _ docker: inout DockerClient
+    _ run: RunStep, _ base: DockerImage, _ ending: inout RunExit, _ docker: inout DockerClient
   ) throws(Halt) -> (files: FileTree, output: String, problem: String?) {
     let startFailure =
       "runc run failed: unable to start container process: error during container init: "
@@ -216,7 +217,7 @@ extension Builder {
     layer.digest = Self.digest(base.id, layer.files)
     let image = DockerImage(layers: base.layers + [layer], configuration, base: base.base)
     _ = try docker.ask(.commitImage(image, tags: []))
-    var createOptions = run.order
+    var createOptions = run.createOptions
     createOptions.image = image.id
     createOptions.entrypoint = [program]
     createOptions.command = Array(run.words.dropFirst())
@@ -242,7 +243,7 @@ extension Builder {
       let place = docker.system.place(of: container)
       result.output = docker.system.log(at: place).map(\.text).joined()
       result.files = docker.system.changedFiles(at: place)
-      if ending.exitCode != 0 { ending.stated = docker.system.statedReason(at: place)?.rule }
+      if ending.exitCode != 0 { ending.reportedCause = docker.system.statedReason(at: place)?.rule }
     }
     _ = try docker.ask(.remove(id, force: true, volumes: true))
     _ = try docker.try(.removeImage(image.id, force: true))

@@ -51,7 +51,7 @@ struct BuildCache {
           return [
             record.id + String(repeating: " ", count: 15), "true ",
             size + String(repeating: " ", count: max(0, 10 - size.count)),
-            DockerUnits.span(seconds: max(0, now.unixSeconds - record.created)) + " ago",
+            DockerUnits.humanDuration(seconds: max(0, now.unixSeconds - record.created)) + " ago",
           ]
         })
   }
@@ -72,7 +72,7 @@ struct BuilderPruneVerb: DockerVerb {
   let path = ["builder", "prune"]
   let aliases = [["buildx", "prune"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec("all", "a", .bool), FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -95,7 +95,7 @@ struct BuilderDiskVerb: DockerVerb {
   let path = ["buildx", "du"]
   let aliases = [["builder", "du"]]
   let arguments = ""
-  let count = WordCount.none
+  let count = PositionalCount.none
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let cache = try docker.buildCache()
@@ -122,7 +122,7 @@ struct BuilderListVerb: DockerVerb {
   let path = ["buildx", "ls"]
   let aliases = [["builder", "ls"]]
   let arguments = ""
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec.format]
   let ineffectiveFlags: [String] = ["no-trunc"]
 
@@ -155,7 +155,7 @@ struct BuilderListVerb: DockerVerb {
 struct BuilderInspectVerb: DockerVerb {
   let path = ["buildx", "inspect"]
   let arguments = "[NAME]"
-  let count = WordCount.atMost(1)
+  let count = PositionalCount.atMost(1)
   let ineffectiveFlags: [String] = ["bootstrap"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -183,7 +183,7 @@ struct OtherBuilderVerb: DockerVerb {
   let name: String
   var path: [String] { ["buildx", name] }
   var arguments: String { name == "create" ? "[OPTIONS] [CONTEXT|ENDPOINT]" : "[OPTIONS] NAME" }
-  let count = WordCount.atMost(1)
+  let count = PositionalCount.atMost(1)
   /// The note about the command covers its flags.
   var ineffectiveFlags: [String] { unsimulatedFlags.map(\.name) }
 
@@ -210,7 +210,7 @@ enum BuilderName {
 struct BuilderVersionVerb: DockerVerb {
   let path = ["buildx", "version"]
   let arguments = ""
-  let count = WordCount.none
+  let count = PositionalCount.none
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     docker.system.print("github.com/docker/buildx \(DockerVersion.buildx)")

@@ -75,7 +75,8 @@ extension Dockerfile {
         ))
     }
     if name == "ENV" || name == "ARG" {
-      let keys = name == "ENV" ? step.pairs.map(\.0) : step.words.map { OrderFlags.pair($0).0 }
+      let keys =
+        name == "ENV" ? step.pairs.map(\.0) : step.words.map { RunFlags.splitAssignment($0).0 }
       for key in keys where isSensitive(key) {
         found.append(
           (

@@ -63,7 +63,7 @@ package struct Dockerfile: Hashable {
   private mutating func readDirectives(_ lines: [String]) throws(DockerfileError) {
     for line in lines.lazy.map(\.trimmed) {
       guard line.hasPrefix("#") else { return }
-      let (key, text) = OrderFlags.pair(String(line.dropFirst()))
+      let (key, text) = RunFlags.splitAssignment(String(line.dropFirst()))
       let name = key.trimmed.lowercased()
       let value = text.trimmed
       guard ["syntax", "escape", "check"].contains(name), !value.isEmpty else { return }

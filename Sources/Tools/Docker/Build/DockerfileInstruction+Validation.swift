@@ -71,7 +71,7 @@ extension DockerfileInstruction {
   private func validateFlags() throws(DockerfileError) {
     var seen: [String] = []
     for word in flags {
-      let (flag, value) = OrderFlags.pair(word)
+      let (flag, value) = RunFlags.splitAssignment(word)
       let key = String(flag.dropFirst(2))
       guard validFlags.contains(key) else {
         throw DockerfileError(

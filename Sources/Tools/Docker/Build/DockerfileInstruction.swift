@@ -117,11 +117,11 @@ struct DockerfileInstruction: Hashable {
 
   /// The names and values of ENV and LABEL.
   var pairs: [(String, String)] {
-    isLegacyPair ? [Self.firstWord(text)] : words.map(OrderFlags.pair)
+    isLegacyPair ? [Self.firstWord(text)] : words.map(RunFlags.splitAssignment)
   }
 
   func values(of flag: String) -> [String] {
-    flags.map(OrderFlags.pair).filter { $0.0 == "--" + flag }.map(\.1)
+    flags.map(RunFlags.splitAssignment).filter { $0.0 == "--" + flag }.map(\.1)
   }
 
   func flag(_ name: String) -> String? { values(of: name).first }

@@ -18,7 +18,7 @@ struct RunMount {
 
   init(_ text: String) throws(DockerfileError) {
     for field in text.split(separator: ",").map(String.init) {
-      let (rawKey, value) = OrderFlags.pair(field)
+      let (rawKey, value) = RunFlags.splitAssignment(field)
       let key = Self.aliases[rawKey.lowercased()] ?? rawKey.lowercased()
       let isSwitch = ["ro", "rw", "required"].contains(key)
       guard isSwitch || field != rawKey else {

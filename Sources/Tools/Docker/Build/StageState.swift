@@ -16,10 +16,12 @@ struct StageState {
 
   init(_ configuration: DockerImageConfiguration) {
     self.configuration = configuration
-    variables = StringMap(configuration.environment.map(OrderFlags.pair))
+    variables = StringMap(configuration.environment.map(RunFlags.splitAssignment))
   }
 
-  var workingDirectory: String { configuration.folder.isEmpty ? "/" : configuration.folder }
+  var workingDirectory: String {
+    configuration.workingDirectory.isEmpty ? "/" : configuration.workingDirectory
+  }
 
   func lexer(for step: DockerfileInstruction) -> DockerfileLexer {
     DockerfileLexer(variables: variables, escape: step.escape)
@@ -37,7 +39,7 @@ struct StageState {
   ) throws(DockerfileError) -> String {
     var history = "ARG"
     for word in step.words {
-      let (name, text) = OrderFlags.pair(word)
+      let (name, text) = RunFlags.splitAssignment(word)
       var value = given[name]
       if value == nil { value = word == name ? global[name] : try lexer(for: step).expand(text) }
       if let value { variables[name] = value }
@@ -79,7 +81,7 @@ struct StageState {
       configuration.user = historyText
     case "WORKDIR":
       historyText = FilePath.absolute(try lexer.expand(step.text), in: workingDirectory)
-      configuration.folder = historyText
+      configuration.workingDirectory = historyText
     case "VOLUME":
       let paths = try step.list.map(lexer.expand)
       if paths.contains("") { throw DockerfileError("VOLUME specified can not be an empty string") }

@@ -56,7 +56,7 @@ extension ComposeCommand {
     ComposeCommand("rm", "[SERVICE...]") { run, docker throws(Halt) in try run.remove(&docker) },
     ComposeCommand(
       "run", "SERVICE [COMMAND] [ARGS...]", needsFile: true
-    ) { run, docker throws(Halt) in try run.runOnce(&docker) },
+    ) { run, docker throws(Halt) in try run.runOneOff(&docker) },
     ComposeCommand(
       "scale", "SERVICE=REPLICAS...", needsFile: true
     ) { run, docker throws(Halt) in try run.scale(&docker) },
@@ -69,7 +69,7 @@ extension ComposeCommand {
     ) { run, docker throws(Halt) in try run.change("stop", &docker) },
     ComposeCommand(
       "top", "[SERVICE...]"
-    ) { run, docker throws(Halt) in try run.showPrograms(&docker) },
+    ) { run, docker throws(Halt) in try run.showProcesses(&docker) },
     ComposeCommand(
       "unpause", "[SERVICE...]"
     ) { run, docker throws(Halt) in try run.change("unpause", &docker) },

@@ -32,7 +32,7 @@ struct ComposeCommand: DockerVerb {
   var stopsAtWord: Bool { name == "exec" || name == "run" }
 
   /// Derived from the usage line, in which brackets mark optional arguments and `...` allows more.
-  var count: WordCount {
+  var count: PositionalCount {
     let words = arguments.split(separator: " ").dropFirst()
     let required = words.count { !$0.hasPrefix("[") }
     if arguments.contains("...") { return .atLeast(required) }
@@ -155,7 +155,7 @@ struct ComposeCommand: DockerVerb {
     } else {
       for container in try docker.containers()
       where container.configuration.labels[ComposeRun.projectLabel] == sources.name {
-        tree.set("services", container.service, "image", to: .string(container.order.image))
+        tree.set("services", container.service, "image", to: .string(container.createOptions.image))
       }
     }
 

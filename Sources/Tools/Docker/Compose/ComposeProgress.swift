@@ -44,7 +44,7 @@ struct ComposeProgress {
 extension DockerClient {
   /// Reports a finished Compose step, such as `Container web-1` and `Started`. On a terminal, the
   /// step is held until `showProgress`.
-  mutating func tell(_ resource: String, _ state: String) {
+  mutating func reportStep(_ resource: String, _ state: String) {
     guard system.context.isTerminal else { return system.printError(" \(resource)  \(state)") }
     progress.note(resource, state, at: system.now(), since: began)
   }

@@ -123,7 +123,7 @@ struct ComposeProject {
           $0.drop(while: \.isWhitespace)
         }).enumerated()
         where !line.isEmpty && !line.hasPrefix("#") {
-          let (name, value) = OrderFlags.pair(String(line))
+          let (name, value) = RunFlags.splitAssignment(String(line))
           variables.set(name, to: line.contains("=") ? value : outer[name])
           variables.assignments.append(
             DockerSources.Assignment(name, value, path: path, line: index + 1))

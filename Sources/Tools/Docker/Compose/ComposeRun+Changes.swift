@@ -5,19 +5,19 @@ import Tree
 
 // The Compose commands that act on existing containers.
 extension ComposeRun {
-  var ending: DockerStopOptions {
+  var stopOptions: DockerStopOptions {
     DockerStopOptions(seconds: flags.isSet("timeout") ? Int64(flags.int("timeout")) : nil)
   }
 
   func stop(_ container: DockerContainer, _ docker: inout DockerClient) throws(Halt) {
-    _ = try docker.ask(.stop(container.id, ending))
-    docker.tell("Container \(container.name)", "Stopped")
+    _ = try docker.ask(.stop(container.id, stopOptions))
+    docker.reportStep("Container \(container.name)", "Stopped")
   }
 
   func remove(_ container: DockerContainer, _ docker: inout DockerClient) throws(Halt) {
-    if container.isRunning { _ = try docker.ask(.stop(container.id, ending)) }
+    if container.isRunning { _ = try docker.ask(.stop(container.id, stopOptions)) }
     _ = try docker.try(.remove(container.id, force: true, volumes: flags.bool("volumes")))
-    docker.tell("Container \(container.name)", "Removed")
+    docker.reportStep("Container \(container.name)", "Removed")
   }
 
   /// The containers of the given services, in service order, without one-off containers.
@@ -54,7 +54,7 @@ extension ComposeRun {
     for service in services
     where images == "all" || images == "local" && service.definition["image"] == nil {
       if case .success = try docker.try(.removeImage(service.image, force: false)) {
-        docker.tell("Image \(FamiliarName.text(service.image))", "Removed")
+        docker.reportStep("Image \(FamiliarName.text(service.image))", "Removed")
       }
     }
     if try !removeResources(of: services, &docker), all.isEmpty {
@@ -75,7 +75,7 @@ extension ComposeRun {
       try awaitDependencies(of: service, &docker)
       for container in serviceContainers where !container.isRunning {
         _ = try docker.ask(.start(container.id))
-        docker.tell("Container \(container.name)", "Started")
+        docker.reportStep("Container \(container.name)", "Started")
       }
     }
     if flags.bool("wait") { try awaitHealth(of: services, &docker) }
@@ -96,10 +96,10 @@ extension ComposeRun {
       let state: String
       switch command {
       case "stop":
-        request = .stop(container.id, ending)
+        request = .stop(container.id, stopOptions)
         state = "Stopped"
       case "restart":
-        request = .restart(container.id, ending)
+        request = .restart(container.id, stopOptions)
         state = "Started"
       case _ where !container.isRunning: continue
       case "kill":
@@ -113,7 +113,7 @@ extension ComposeRun {
         state = "Unpaused"
       }
       _ = try docker.ask(request)
-      docker.tell("Container \(container.name)", state)
+      docker.reportStep("Container \(container.name)", state)
     }
     return 0
   }
@@ -154,7 +154,7 @@ extension ComposeRun {
     }
     for container in removable {
       _ = try docker.ask(.remove(container.id, force: true, volumes: flags.bool("volumes")))
-      docker.tell("Container \(container.name)", "Removed")
+      docker.reportStep("Container \(container.name)", "Removed")
     }
     return 0
   }
@@ -176,7 +176,7 @@ extension ComposeRun {
   }
 
   /// `docker compose top`: lists the processes of each running container.
-  func showPrograms(_ docker: inout DockerClient) throws(Halt) -> Int32 {
+  func showProcesses(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     for container in try containers(&docker, of: flags.positional) where container.isRunning {
       docker.system.print(container.name)
       _ = try DockerTopVerb.show(container, &docker)

@@ -29,7 +29,7 @@ extension ComposeRun {
     let present = try containers(&docker, of: [service.name])
     for extra in present where extra.number > count { try remove(extra, &docker) }
     guard count > 0 else { return [] }
-    let template = try order(for: service, &docker)
+    let template = try createOptions(for: service, &docker)
     var result: [(id: String, name: String, state: String)] = []
     for number in 1...count {
       var options = template
@@ -58,9 +58,9 @@ extension ComposeRun {
         {
           options.inheritAnonymousVolumes(from: old, declared: image.configuration.volumes)
         }
-        if old.isRunning { _ = try docker.ask(.stop(old.id, ending)) }
+        if old.isRunning { _ = try docker.ask(.stop(old.id, stopOptions)) }
         _ = try docker.ask(.remove(old.id, force: true, volumes: false))
-        docker.tell("Container \(options.name)", "Recreated")
+        docker.reportStep("Container \(options.name)", "Recreated")
       }
       result.append(
         (try create(options, service, &docker), options.name, old == nil ? "Created" : "Recreated"))
@@ -77,15 +77,15 @@ extension ComposeRun {
     {
       return false
     }
-    return container.order.labels[Self.hashLabel] == options.labels[Self.hashLabel]
+    return container.createOptions.labels[Self.hashLabel] == options.labels[Self.hashLabel]
   }
 
   /// Builds the create options for a service's containers, with the engine's names for networks and
   /// volumes. It also reports the keys that are not simulated.
-  func order(for service: ComposeService, _ docker: inout DockerClient) throws(Halt)
+  func createOptions(for service: ComposeService, _ docker: inout DockerClient) throws(Halt)
     -> DockerCreateOptions
   {
-    var options = service.order
+    var options = service.createOptions
     var keys = service.reader
     guard options.ports.count <= Self.maximumPorts else {
       docker.system.report(ComposeLimitations.features["more than 4,000 ports of a service"])
@@ -139,7 +139,7 @@ extension ComposeRun {
     let references =
       [options.network] + options.aliases + options.volumesFrom + options.mounts.map(\.source)
     options.labels = options.labels.merging([
-      Self.projectLabel: project.name, Self.serviceLabel: service.name, Self.singleLabel: "False",
+      Self.projectLabel: project.name, Self.serviceLabel: service.name, Self.oneOffLabel: "False",
       Self.filesLabel: project.sources.paths.joined(separator: ","),
       Self.projectLabel + ".working_dir": project.sources.directory,
       Self.hashLabel: SHA256.hex(of: hashed.json() + references.joined(separator: " ")),
@@ -158,7 +158,7 @@ extension ComposeRun {
       text = ["none": "no", "any": "always"][condition] ?? condition
       if text == "on-failure", let attempts = policy["max_attempts"]?.int { text += ":\(attempts)" }
     }
-    guard let restart = try? OrderFlags.restart(text) else {
+    guard let restart = try? RunFlags.restart(text) else {
       throw .failure(
         "Error response from daemon: invalid restart policy: unknown policy '\(text)'; use one of 'no', 'always', 'on-failure', or 'unless-stopped'"
       )
@@ -240,7 +240,7 @@ extension ComposeRun {
         continue
       }
       let title = "\(file.section.dropLast()) \(goQuoted(source["name"]?.string ?? ""))"
-      guard !service.order.isReadOnly else {
+      guard !service.createOptions.isReadOnly else {
         throw .failure(
           "cannot create \(title) in read-only service \(service.name): `file` is the sole supported option"
         )

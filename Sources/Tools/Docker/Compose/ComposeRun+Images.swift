@@ -31,7 +31,7 @@ extension ComposeRun {
   private func pull(
     _ service: ComposeService, isQuiet: Bool, _ docker: inout DockerClient
   ) throws(Halt) {
-    guard Reference.isValid(service.image) else {
+    guard ReferenceGrammar.isValid(service.image) else {
       throw .failure(
         "unable to get image '\(service.image)': Error response from daemon: invalid reference format"
       )
@@ -40,7 +40,7 @@ extension ComposeRun {
       docker.system.printError(" \(service.name) Error \(refusal.message)")
       throw .failure("Error response from daemon: \(refusal.message)")
     }
-    if !isQuiet { docker.tell(service.name, "Pulled") }
+    if !isQuiet { docker.reportStep(service.name, "Pulled") }
   }
 
   func pull(_ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -49,7 +49,7 @@ extension ComposeRun {
     for service in services {
       let policy = flags.isSet("policy") ? flags.string("policy") : service.pullPolicy
       guard service.build == nil, policy != "never" else {
-        if !flags.bool("quiet") { docker.tell(service.name, "Skipped") }
+        if !flags.bool("quiet") { docker.reportStep(service.name, "Skipped") }
         continue
       }
       if policy == "missing", case .success = try docker.try(.image(service.image)) { continue }
@@ -66,7 +66,7 @@ extension ComposeRun {
     ).filter { $0.build != nil }
     if services.isEmpty { docker.system.printComposeWarning("No services to build") }
     for service in services {
-      try build(service, options: passed("build-arg", "no-cache", "pull", "push"), &docker)
+      try build(service, options: forwardedFlags("build-arg", "no-cache", "pull", "push"), &docker)
     }
     return 0
   }
@@ -89,7 +89,7 @@ extension ComposeRun {
     add("build-arg", keys.entries("args"))
     add("label", keys.entries("labels"))
     add("add-host", keys.list("extra_hosts"))
-    for (name, source) in keys.entries("additional_contexts").map(OrderFlags.pair) {
+    for (name, source) in keys.entries("additional_contexts").map(RunFlags.splitAssignment) {
       let image =
         source.hasPrefix("service:") ? try project.service(String(source.dropFirst(8))).image : nil
       add("build-context", ["\(name)=\(image.map { "docker-image://" + $0 } ?? source)"])
@@ -123,7 +123,7 @@ extension ComposeRun {
     let status = try docker.run(
       arguments + options + (isQuiet ? ["-q"] : []) + [context], input: inline)
     guard status == 0 else { throw .exit(status, "") }
-    if !isQuiet { docker.tell(service.name, "Built") }
+    if !isQuiet { docker.reportStep(service.name, "Built") }
   }
 
   func push(_ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -131,7 +131,7 @@ extension ComposeRun {
       flags.positional, withDependencies: flags.bool("include-deps"))
     for service in services {
       guard service.build != nil, service.definition["image"] != nil else {
-        if !flags.bool("quiet") { docker.tell(service.name, "Skipped") }
+        if !flags.bool("quiet") { docker.reportStep(service.name, "Skipped") }
         continue
       }
       guard docker.mayPush(ImageName(service.image).repository) else {
@@ -139,7 +139,7 @@ extension ComposeRun {
         throw .failure("push access denied, repository does not exist or may require authorization")
       }
       _ = try docker.ask(.push(service.image))
-      if !flags.bool("quiet") { docker.tell(service.name, "Pushed") }
+      if !flags.bool("quiet") { docker.reportStep(service.name, "Pushed") }
     }
     return 0
   }

@@ -8,7 +8,7 @@ extension ComposeRun {
   func list(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     var states = flags.list("status")
     if flags.isSet("filter") {
-      let (key, value) = OrderFlags.pair(flags.string("filter"))
+      let (key, value) = RunFlags.splitAssignment(flags.string("filter"))
       guard key == "status" else { throw .failure("unknown filter \(key)") }
       states.append(value)
     }
@@ -49,7 +49,7 @@ extension ComposeRun {
     let images = try docker.images()
     let rows: [DockerRow] = try containers(&docker, of: flags.positional).map { container in
       let image = images.first { $0.id == container.imageID }
-      let name = FamiliarName.text(container.order.image)
+      let name = FamiliarName.text(container.createOptions.image)
       let colon = name.lastIndex(of: ":") ?? name.endIndex
       return [
         ("Container", container.name), ("ID", image?.shortID ?? ""),
@@ -81,13 +81,13 @@ extension ComposeRun {
       }
     return try docker.run(
       ["volume", "ls", "--filter=label=\(Self.projectLabel)=\(project.name)"] + filters
-        + passed("format", "quiet"))
+        + forwardedFlags("format", "quiet"))
   }
 
   /// `docker compose ls`: the projects that have containers.
   static func listProjects(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32
   {
-    let (key, nameFilter) = OrderFlags.pair(flags.string("filter"))
+    let (key, nameFilter) = RunFlags.splitAssignment(flags.string("filter"))
     guard key.isEmpty || key == "name" else { throw .failure("invalid filter '\(key)'") }
     let all = try docker.containers().filter { $0.isRunning || flags.bool("all") }
     let names = Set(all.compactMap { $0.configuration.labels[projectLabel] }).sortedByBytes()

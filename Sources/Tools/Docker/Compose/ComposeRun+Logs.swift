@@ -13,7 +13,7 @@ extension ComposeRun {
     let all = try containers(&docker, of: flags.positional).filter {
       flags.int("index") == 0 || $0.number == flags.int("index")
     }
-    let logOptions = try LogChoice(flags, now: docker.system.now())
+    let logOptions = try LogOptions(flags, now: docker.system.now())
     var seen = all.map { _ in 0 }
     _ = printNewLines(of: all, seen: &seen, logOptions, appliesFilters: true, &docker)
     guard flags.bool("follow") else { return 0 }
@@ -44,7 +44,7 @@ extension ComposeRun {
         ? docker.system.log(at: docker.system.place(of: container)).count { $0.at < docker.began }
         : 0
     }
-    let logOptions = try LogChoice(flags, now: docker.system.now())
+    let logOptions = try LogOptions(flags, now: docker.system.now())
     guard
       let status = try follow(
         shown, running: Array(shown.indices), seen: &seen, logOptions, &docker)
@@ -62,7 +62,7 @@ extension ComposeRun {
   ///
   /// `running` holds indices into `all`, and `seen` counts the printed log lines of each container.
   private func follow(
-    _ all: [DockerContainer], running: [Int], seen: inout [Int], _ logOptions: LogChoice,
+    _ all: [DockerContainer], running: [Int], seen: inout [Int], _ logOptions: LogOptions,
     _ docker: inout DockerClient
   ) throws(Halt) -> Int32? {
     var running = running
@@ -107,7 +107,7 @@ extension ComposeRun {
   /// Prints the unseen log lines in time order. Returns false if there are none. `appliesFilters`
   /// selects them with `--tail`, `--since` and `--until`.
   private func printNewLines(
-    of all: [DockerContainer], seen: inout [Int], _ logOptions: LogChoice,
+    of all: [DockerContainer], seen: inout [Int], _ logOptions: LogOptions,
     appliesFilters: Bool = false,
     _ docker: inout DockerClient
   ) -> Bool {
@@ -115,7 +115,7 @@ extension ComposeRun {
     for (index, container) in all.enumerated() {
       let log = docker.system.log(at: docker.system.place(of: container))
       let newLines = Array(log.dropFirst(seen[index]))
-      lines += (appliesFilters ? logOptions.cut(newLines) : newLines).map {
+      lines += (appliesFilters ? logOptions.selectLines(newLines) : newLines).map {
         (shortName(container), $0)
       }
       seen[index] = log.count

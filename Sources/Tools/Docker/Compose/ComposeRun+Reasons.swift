@@ -27,11 +27,11 @@ extension ComposeRun {
       setting = .flag(flag)
       cause = Text("the command has " + flag, "命令中带有 " + flag)
     } else if let change = ServiceChange(
-      from: old.order.sources.definition, to: options.sources.definition)
+      from: old.createOptions.sources.definition, to: options.sources.definition)
     {
       setting = change.setting
       cause = change.clause
-    } else if old.order.labels[Self.hashLabel] == options.labels[Self.hashLabel] {
+    } else if old.createOptions.labels[Self.hashLabel] == options.labels[Self.hashLabel] {
       setting = .image(options.image)
       cause = Text("\(options.image) now names a different image", "\(options.image) 现在指向另一个镜像")
     } else {

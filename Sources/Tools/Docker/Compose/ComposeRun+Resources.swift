@@ -47,7 +47,7 @@ extension ComposeRun {
       keys.skip("driver", if: ["local"])
       docker.system.report(composeKeys: keys.unread, in: "volumes.")
       _ = try docker.ask(.createVolume(name, labels: labels))
-      docker.tell("Volume \"\(name)\"", "Created")
+      docker.reportStep("Volume \"\(name)\"", "Created")
     }
   }
 
@@ -80,7 +80,7 @@ extension ComposeRun {
         try stop(container, &docker)
       }
       _ = try docker.ask(.removeNetwork(name))
-      docker.tell("Network \(name)", "Removed")
+      docker.reportStep("Network \(name)", "Removed")
     }
     var labels = labels(of: "network", key, &keys)
     labels[Self.hashLabel] = hash
@@ -104,11 +104,11 @@ extension ComposeRun {
       throw .failure(
         "failed to create network \(name): Error response from daemon: \(refusal.message)")
     }
-    docker.tell("Network \(name)", "Created")
+    docker.reportStep("Network \(name)", "Created")
   }
 
   private func labels(of kind: String, _ key: String, _ keys: inout ComposeReader) -> StringMap {
-    StringMap(keys.entries("labels").map(OrderFlags.pair))
+    StringMap(keys.entries("labels").map(RunFlags.splitAssignment))
       .merging([Self.projectLabel: project.name, "com.docker.compose.\(kind)": key])
   }
 
@@ -135,9 +135,9 @@ extension ComposeRun {
     }
     for (title, request) in requests {
       if case .success = try docker.try(request) {
-        docker.tell(title, "Removed")
+        docker.reportStep(title, "Removed")
       } else {
-        docker.tell(title, "Resource is still in use")
+        docker.reportStep(title, "Resource is still in use")
       }
     }
     return !requests.isEmpty

@@ -13,7 +13,7 @@ extension ComposeRun {
     if flags.isSet("exit-code-from") { _ = try project.service(flags.string("exit-code-from")) }
     var scales: [String: Int] = [:]
     for text in flags.list("scale") {
-      let (name, count) = OrderFlags.pair(text)
+      let (name, count) = RunFlags.splitAssignment(text)
       guard let number = Int(count), number >= 0 else {
         throw .failure("invalid --scale option \"\(text)\". Should be SERVICE=NUM")
       }
@@ -107,9 +107,9 @@ extension ComposeRun {
     for (id, name, state) in containers {
       if starts, state != "Running" {
         _ = try docker.ask(.start(id))
-        docker.tell("Container \(name)", "Started")
+        docker.reportStep("Container \(name)", "Started")
       } else if state != "Recreated" {
-        docker.tell("Container \(name)", state)
+        docker.reportStep("Container \(name)", state)
       }
     }
   }
@@ -136,7 +136,7 @@ extension ComposeRun {
   func scale(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     var counts: [String: Int] = [:]
     for text in flags.positional {
-      let (name, count) = OrderFlags.pair(text)
+      let (name, count) = RunFlags.splitAssignment(text)
       guard !name.isEmpty, !count.isEmpty else {
         throw .failure("invalid scale specifier: \(text)")
       }
@@ -199,7 +199,7 @@ extension ComposeRun {
             return
               "service \(goQuoted(name)) didn't complete successfully: exit \(current.exitCode)"
           }
-          docker.tell("Container \(current.name)", "Exited")
+          docker.reportStep("Container \(current.name)", "Exited")
           break
         }
         if condition != .completed, current.state != .restarting {
@@ -214,7 +214,7 @@ extension ComposeRun {
             return "container \(current.name) is unhealthy"
           }
           if current.health?.status != .starting {
-            docker.tell("Container \(current.name)", "Healthy")
+            docker.reportStep("Container \(current.name)", "Healthy")
             break
           }
         }
@@ -233,7 +233,7 @@ extension ComposeRun {
   // MARK: One-off containers
 
   /// `docker compose run`: runs one command in an additional, one-off container of a service.
-  func runOnce(_ docker: inout DockerClient) throws(Halt) -> Int32 {
+  func runOneOff(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     if flags.bool("service-ports"), flags.isSet("publish") {
       throw .failure("--service-ports and --publish are incompatible")
     }
@@ -244,7 +244,7 @@ extension ComposeRun {
     try handleOrphans(among: before, &docker)
     for dependency in services.dropLast() { try bringUp(dependency, &docker) }
     try awaitDependencies(of: service, &docker)
-    var options = try order(for: service, &docker)
+    var options = try createOptions(for: service, &docker)
     let slug = UInt64(docker.system.now().microseconds) &+ UInt64(before.count { $0.isOneOff })
     options.name =
       flags.isSet("name")
@@ -268,14 +268,15 @@ extension ComposeRun {
   private func applyRunFlags(
     to options: inout DockerCreateOptions, _ service: ComposeService, _ docker: inout DockerClient
   ) throws(Halt) {
-    options.labels = options.labels.merging(StringMap(flags.list("label").map(OrderFlags.pair)))
-    options.labels[Self.singleLabel] = "True"
+    options.labels = options.labels.merging(
+      StringMap(flags.list("label").map(RunFlags.splitAssignment)))
+    options.labels[Self.oneOffLabel] = "True"
     options.sources.flags = flags.given
     options.aliases = flags.bool("use-aliases") ? [service.name] + options.aliases : []
     if !flags.bool("service-ports") { options.ports = [] }
-    for text in flags.list("publish") { options.ports += try OrderFlags.ports(text) }
+    for text in flags.list("publish") { options.ports += try RunFlags.ports(text) }
     for text in flags.list("volume") {
-      var mount = try OrderFlags.volume(text, &docker)
+      var mount = try RunFlags.volume(text, &docker)
       if let name = project.model["volumes"]?[mount.source]?["name"]?.string { mount.source = name }
       options.mounts = options.mounts.filter { $0.target != mount.target } + [mount]
     }
@@ -284,21 +285,21 @@ extension ComposeRun {
       options.command = []
     }
     if flags.positional.count > 1 { options.command = Array(flags.positional.dropFirst()) }
-    var variables = StringMap(options.environment.map(OrderFlags.pair))
+    var variables = StringMap(options.environment.map(RunFlags.splitAssignment))
     if flags.isSet("env-from-file") {
       let paths = flags.list("env-from-file").map(docker.system.absolute)
       variables = variables.merging(
         try ComposeLoader.variables(ComposeVariables(), paths, in: "", &docker.system).all)
     }
     for argument in flags.list("env") {
-      let (name, value) = OrderFlags.pair(argument)
+      let (name, value) = RunFlags.splitAssignment(argument)
       variables[name] = argument.contains("=") ? value : project.sources.variables[name]
     }
     options.environment = variables.map { "\($0.key)=\($0.value)" }
     options.addedCapabilities += flags.list("cap-add")
     options.droppedCapabilities += flags.list("cap-drop")
     if flags.isSet("user") { options.user = flags.string("user") }
-    if flags.isSet("workdir") { options.folder = flags.string("workdir") }
+    if flags.isSet("workdir") { options.workingDirectory = flags.string("workdir") }
     options.isRemovedAtEnd = flags.bool("rm")
     options.isExpectedToEnd = true
     options.limits.restart = DockerRestart()

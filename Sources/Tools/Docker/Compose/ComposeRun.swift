@@ -22,7 +22,7 @@ struct ComposeRun {
   static let serviceLabel = "com.docker.compose.service"
   static let numberLabel = "com.docker.compose.container-number"
   static let filesLabel = "com.docker.compose.project.config_files"
-  static let singleLabel = "com.docker.compose.oneoff"
+  static let oneOffLabel = "com.docker.compose.oneoff"
   static let hashLabel: String = "com.docker.compose.config-hash"
 
   /// All of the project's containers, sorted by name, including one-off containers and orphans.
@@ -71,7 +71,7 @@ struct ComposeRun {
   }
 
   /// The named flags as arguments, for forwarding to a docker command that has the same flags.
-  func passed(_ names: String...) -> [String] {
+  func forwardedFlags(_ names: String...) -> [String] {
     names.flatMap { name in (flags.given[name] ?? []).map { "--\(name)=\($0)" } }
   }
 
@@ -81,7 +81,7 @@ struct ComposeRun {
     let id = try container(of: flags.positional[0], &docker).id
     let terminal = wantsTerminal && docker.input.isEmpty ? ["-it"] : ["-i"]
     return try docker.run(
-      ["exec"] + terminal + passed("env", "user", "workdir", "detach") + [id]
+      ["exec"] + terminal + forwardedFlags("env", "user", "workdir", "detach") + [id]
         + flags.positional.dropFirst())
   }
 
@@ -91,7 +91,7 @@ struct ComposeRun {
   /// `attach`, `commit` and `export`.
   func forward(_ command: String, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let id = try container(of: flags.positional[0], mustRun: command == "attach", &docker).id
-    let options = passed("no-stdin", "sig-proxy", "author", "change", "message", "output")
+    let options = forwardedFlags("no-stdin", "sig-proxy", "author", "change", "message", "output")
     return try docker.run([command] + options + [id] + flags.positional.dropFirst())
   }
 
@@ -114,8 +114,8 @@ struct ComposeRun {
     for container in serviceIndex == 0 ? [all[0]] : all {
       var paths = flags.positional
       paths[serviceIndex] = container.name + paths[serviceIndex].dropFirst(service.count)
-      _ = try docker.run(["cp", "-q"] + passed("archive", "follow-link") + paths)
-      docker.tell("\(container.name) copy \(paths[0]) to \(paths[1])", "Copied")
+      _ = try docker.run(["cp", "-q"] + forwardedFlags("archive", "follow-link") + paths)
+      docker.reportStep("\(container.name) copy \(paths[0]) to \(paths[1])", "Copied")
     }
     return 0
   }
@@ -125,7 +125,8 @@ struct ComposeRun {
       $0.isRunning || flags.bool("all")
     }
     guard !shown.isEmpty else { return 0 }
-    return try docker.run(["stats"] + passed("format", "no-stream", "no-trunc") + shown.map(\.name))
+    return try docker.run(
+      ["stats"] + forwardedFlags("format", "no-stream", "no-trunc") + shown.map(\.name))
   }
 }
 
@@ -133,7 +134,7 @@ extension DockerContainer {
   var service: String { configuration.labels[ComposeRun.serviceLabel] ?? "" }
   var number: Int { Int(configuration.labels[ComposeRun.numberLabel] ?? "") ?? 1 }
   /// True for a container of `docker compose run`.
-  var isOneOff: Bool { configuration.labels[ComposeRun.singleLabel] == "True" }
+  var isOneOff: Bool { configuration.labels[ComposeRun.oneOffLabel] == "True" }
 }
 
 extension DockerClient {

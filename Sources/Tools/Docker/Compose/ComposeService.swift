@@ -36,7 +36,7 @@ struct ComposeService {
   let definition: Value
   /// The container options. Networks and volumes still have their keys from the file, not the
   /// engine's names.
-  private(set) var order = DockerCreateOptions()
+  private(set) var createOptions = DockerCreateOptions()
   private(set) var networks: [DockerEndpoint] = []
   private(set) var dependencies: [Dependency] = []
   private(set) var files: [File] = []
@@ -49,7 +49,7 @@ struct ComposeService {
   /// The keys that remain unread. `up` and `docker stack deploy` each consume more of them.
   private(set) var reader: ComposeReader
 
-  var image: String { order.image }
+  var image: String { createOptions.image }
   var build: Value? { definition["build"] }
 
   init(_ name: String, _ definition: Value, project: String) {
@@ -61,7 +61,7 @@ struct ComposeService {
     keys.skip("profiles", "env_file", "label_file", "build", "develop", "attach")
     keys.skip("platform", if: ["linux", "linux/amd64", "linux/x86_64"])
     keys.skip("logging.driver", if: ["json-file", "local"])
-    order.image = keys.take("image")?.string ?? "\(project)-\(name)"
+    createOptions.image = keys.take("image")?.string ?? "\(project)-\(name)"
     containerName = keys.text("container_name")
     pullPolicy = keys.text("pull_policy")
     let counts = [keys.take("scale"), keys.take("deploy.replicas")]
@@ -80,36 +80,38 @@ struct ComposeService {
   }
 
   private mutating func readProcess(_ keys: inout ComposeReader) {
-    order.command = keys.list("command")
-    if definition["entrypoint"] != nil { order.entrypoint = keys.list("entrypoint") }
-    order.environment = keys.entries("environment")
-    order.labels = StringMap(keys.entries("labels").map(OrderFlags.pair))
-    order.user = keys.text("user")
-    order.groups = keys.list("group_add")
-    order.folder = keys.text("working_dir")
-    order.hasTerminal = keys.flag("tty")
-    order.isInteractive = keys.flag("stdin_open")
-    order.usesInit = keys.flag("init")
-    order.addedCapabilities = keys.list("cap_add")
-    order.droppedCapabilities = keys.list("cap_drop")
-    order.isPrivileged = keys.flag("privileged")
-    order.stopSignal = keys.text("stop_signal")
+    createOptions.command = keys.list("command")
+    if definition["entrypoint"] != nil { createOptions.entrypoint = keys.list("entrypoint") }
+    createOptions.environment = keys.entries("environment")
+    createOptions.labels = StringMap(keys.entries("labels").map(RunFlags.splitAssignment))
+    createOptions.user = keys.text("user")
+    createOptions.groups = keys.list("group_add")
+    createOptions.workingDirectory = keys.text("working_dir")
+    createOptions.hasTerminal = keys.flag("tty")
+    createOptions.isInteractive = keys.flag("stdin_open")
+    createOptions.usesInit = keys.flag("init")
+    createOptions.addedCapabilities = keys.list("cap_add")
+    createOptions.droppedCapabilities = keys.list("cap_drop")
+    createOptions.isPrivileged = keys.flag("privileged")
+    createOptions.stopSignal = keys.text("stop_signal")
     if let grace = Milliseconds(parsing: keys.text("stop_grace_period")) {
-      order.stopSeconds = grace.count / 1000
+      createOptions.stopSeconds = grace.count / 1000
     }
     restart = keys.take("restart")?.string ?? "no"
   }
 
   private mutating func readNetworking(_ keys: inout ComposeReader) {
-    order.hostName = keys.text("hostname")
-    order.hosts = keys.list("extra_hosts").map { $0.replacing("=", with: ":", maxReplacements: 1) }
-    order.dns = keys.list("dns")
-    order.dnsSearch = keys.list("dns_search")
-    order.dnsOptions = keys.list("dns_opt")
-    order.exposed = keys.list("expose").map { $0.contains("/") ? $0 : $0 + "/tcp" }
-    order.network = keys.take("network_mode")?.string ?? order.network
+    createOptions.hostName = keys.text("hostname")
+    createOptions.hosts = keys.list("extra_hosts").map {
+      $0.replacing("=", with: ":", maxReplacements: 1)
+    }
+    createOptions.dns = keys.list("dns")
+    createOptions.dnsSearch = keys.list("dns_search")
+    createOptions.dnsOptions = keys.list("dns_opt")
+    createOptions.exposed = keys.list("expose").map { $0.contains("/") ? $0 : $0 + "/tcp" }
+    createOptions.network = keys.take("network_mode")?.string ?? createOptions.network
     links = keys.list("links")
-    order.ports = keys.map("ports") { _, keys in
+    createOptions.ports = keys.map("ports") { _, keys in
       keys.skip("name", "app_protocol", "mode")
       return DockerPort(
         host: ComposeShortSyntax.range(keys.text("published")[...])?.lowerBound ?? 0,
@@ -127,16 +129,16 @@ struct ComposeService {
   }
 
   private mutating func readStorage(_ keys: inout ComposeReader) {
-    order.isReadOnly = keys.flag("read_only")
-    order.volumesFrom = keys.list("volumes_from")
-    order.mounts = keys.map("volumes") { _, keys in
+    createOptions.isReadOnly = keys.flag("read_only")
+    createOptions.volumesFrom = keys.list("volumes_from")
+    createOptions.mounts = keys.map("volumes") { _, keys in
       keys.skip("consistency", "bind.selinux")
       keys.skip("bind.propagation", if: ["rprivate", "private"])
       return Self.mount(&keys)
     }.compactMap { $0 }
     for text in keys.list("tmpfs") {
-      let (mount, notes) = OrderFlags.tmpfs(text)
-      order.mounts.append(mount)
+      let (mount, notes) = RunFlags.tmpfs(text)
+      createOptions.mounts.append(mount)
       if !notes.isEmpty { keys.leaveUnread("tmpfs " + text) }
     }
     for section in ["configs", "secrets"] {
@@ -173,12 +175,12 @@ struct ComposeService {
 
   private mutating func readLimits(_ keys: inout ComposeReader) {
     let memory = [keys.text("mem_limit"), keys.text("deploy.resources.limits.memory")]
-    order.limits.memory = memory.compactMap { Int64($0) }.first ?? 0
-    order.limits.swap = Int64(keys.text("memswap_limit")) ?? 0
+    createOptions.limits.memory = memory.compactMap { Int64($0) }.first ?? 0
+    createOptions.limits.swap = Int64(keys.text("memswap_limit")) ?? 0
     let cpus = [keys.text("cpus"), keys.text("deploy.resources.limits.cpus")]
-    order.limits.cpu = cpus.compactMap { try? OrderFlags.processors($0) }.max() ?? 0
+    createOptions.limits.cpu = cpus.compactMap { try? RunFlags.millicores($0) }.max() ?? 0
     if let quota = keys.take("cpu_quota")?.int, (1...Int64(Int32.max)).contains(quota) {
-      order.limits.cpu = quota * 1000 / max(1, keys.take("cpu_period")?.int ?? 100_000)
+      createOptions.limits.cpu = quota * 1000 / max(1, keys.take("cpu_period")?.int ?? 100_000)
     }
   }
 
@@ -195,6 +197,7 @@ struct ComposeService {
     if let retries = keys.take("healthcheck.retries")?.int, retries > 0 {
       check.retries = Int(clamping: retries)
     }
-    order.health = keys.flag("healthcheck.disable") ? DockerHealthCheck(test: ["NONE"]) : check
+    createOptions.health =
+      keys.flag("healthcheck.disable") ? DockerHealthCheck(test: ["NONE"]) : check
   }
 }

@@ -7,7 +7,7 @@ import Getopt
 struct ComposeVerb: DockerVerb {
   let path = ["compose"]
   let arguments = "[OPTIONS] COMMAND"
-  let count = WordCount.any
+  let count = PositionalCount.any
   let stopsAtWord = true
   let flags: [FlagSpec] =
     [

@@ -9,7 +9,7 @@ struct DockerCopyVerb: DockerVerb {
   let aliases = [["container", "cp"]]
   let arguments =
     "[OPTIONS] CONTAINER:SRC_PATH DEST_PATH|-\n\tdocker cp [OPTIONS] SRC_PATH|- CONTAINER:DEST_PATH"
-  let count = WordCount.exactly(2)
+  let count = PositionalCount.exactly(2)
   let flags = [
     FlagSpec("archive", "a", .bool), FlagSpec("follow-link", "L", .bool),
     FlagSpec("quiet", "q", .bool),
@@ -140,7 +140,7 @@ struct DiffVerb: DockerVerb {
   let path = ["diff"]
   let aliases = [["container", "diff"]]
   let arguments = "CONTAINER"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])

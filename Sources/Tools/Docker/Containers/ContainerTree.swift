@@ -54,7 +54,7 @@ enum ContainerTree {
   }
 
   private static func hostConfig(_ container: DockerContainer) -> Value {
-    let options = container.order
+    let options = container.createOptions
     let limits = container.limits
     let binds = options.mounts.filter {
       $0.kind != .tmpfs && $0.createsSource && !$0.source.isEmpty
@@ -130,7 +130,7 @@ enum ContainerTree {
   }
 
   private static func configuration(_ container: DockerContainer) -> Value {
-    let options = container.order
+    let options = container.createOptions
     var tree: Value = [
       "Hostname": .string(container.hostName), "Domainname": "",
       "User": .string(container.configuration.user), "AttachStdin": .bool(options.isInteractive),
@@ -165,8 +165,8 @@ enum ContainerTree {
     }
     var networks: Value = [:]
     var endpoints = container.endpoints
-    if container.isOnNoneNetwork || container.order.network == "host" {
-      endpoints.append(DockerEndpoint(network: container.order.network))
+    if container.isOnNoneNetwork || container.createOptions.network == "host" {
+      endpoints.append(DockerEndpoint(network: container.createOptions.network))
     }
     for endpoint in endpoints {
       let names =
@@ -196,8 +196,10 @@ enum ContainerTree {
     for container in containers where container.isRunning {
       let endpoint = container.endpoints.first { $0.network == network.name }
       // Containers on the `host` and `none` networks have no address.
-      let hasNoAddress: Bool = container.isOnNoneNetwork || container.order.network == "host"
-      guard endpoint != nil || hasNoAddress && container.order.network == network.name else {
+      let hasNoAddress: Bool =
+        container.isOnNoneNetwork || container.createOptions.network == "host"
+      guard endpoint != nil || hasNoAddress && container.createOptions.network == network.name
+      else {
         continue
       }
       members[container.id] = [

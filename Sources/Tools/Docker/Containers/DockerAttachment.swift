@@ -8,7 +8,7 @@ struct DockerAttachment {
   let isInteractive: Bool
   let hasTerminal: Bool
   /// True when signals sent to the docker client are forwarded to the container.
-  var passesSignals = true
+  var forwardsSignals = true
   /// The number of log lines that existed before attaching, which are skipped.
   var earlierLines: Int = 0
   /// When the client attached, if the process was already running. Earlier output is skipped.
@@ -23,7 +23,7 @@ struct DockerAttachment {
   /// container may already be gone by then.
   func run(_ docker: inout DockerClient) throws(Halt) -> Int32 {
     let place = docker.system.place(of: container)
-    if passesSignals { _ = try docker.try(.attach(container.id, .signal)) }
+    if forwardsSignals { _ = try docker.try(.attach(container.id, .signal)) }
     guard let program = docker.system.mainProgram(of: place) else {
       if isInteractive, !docker.input.isEmpty { docker.report(feature: Self.unreadInput) }
       return try follow(place, &docker)
@@ -86,7 +86,9 @@ extension DockerClient {
   /// Makes a container that is about to start wait for the client's piped input. Returns false if
   /// there is no input to pass to it.
   mutating func openPipe(to container: DockerContainer) -> Bool {
-    guard container.order.isInteractive, !container.isRunning, !input.isEmpty else { return false }
+    guard container.createOptions.isInteractive, !container.isRunning, !input.isEmpty else {
+      return false
+    }
     system.openPipe(to: system.place(of: container))
     return true
   }

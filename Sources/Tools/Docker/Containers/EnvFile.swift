@@ -12,15 +12,16 @@ enum EnvFile {
     let text: String
     switch try docker.system.find(path) {
     case .text(let content): text = content
-    case .folder: throw docker.problem("invalid env file (\(path)): read \(path): is a directory")
+    case .folder:
+      throw docker.usageError("invalid env file (\(path)): read \(path): is a directory")
     case .missing:
-      throw docker.problem("open \(path): no such file or directory")
+      throw docker.usageError("open \(path): no such file or directory")
     }
     let environment = inherits ? docker.system.session.environment : StringMap()
     var entries: [DockerSources.Assignment] = []
     for (index, raw) in text.scannedLines.enumerated() {
       func invalid(_ reason: String) -> Halt {
-        docker.problem("invalid env file (\(path)): \(reason)")
+        docker.usageError("invalid env file (\(path)): \(reason)")
       }
       guard raw.utf8.count < 65_536 else { throw invalid("bufio.Scanner: token too long") }
       guard raw.isValidUTF8 else {
@@ -70,7 +71,7 @@ enum EnvFile {
       }
     }
     var environment = Fields()
-    for (name, value) in result.map(OrderFlags.pair) { environment[name] = .string(value) }
+    for (name, value) in result.map(RunFlags.splitAssignment) { environment[name] = .string(value) }
     sources.definition = ["environment": .object(environment)]
     return result
   }

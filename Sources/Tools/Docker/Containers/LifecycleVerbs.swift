@@ -3,7 +3,7 @@ import Flags
 
 /// A command that sends one request for each named container: `stop`, `restart`, `kill`, `pause`,
 /// `unpause` or `rm`.
-struct LifeVerb: DockerVerb {
+struct LifecycleVerb: DockerVerb {
   let path: [String]
   var flags: [FlagSpec] = []
   /// Builds the request from a container's name and the flags.
@@ -15,14 +15,14 @@ struct LifeVerb: DockerVerb {
   var arguments: String {
     (flags.isEmpty ? "" : "[OPTIONS] ") + "CONTAINER [CONTAINER...]"
   }
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let request = request
     if flags.isSet("time") {
       docker.system.print("Flag --time has been deprecated, use --timeout instead")
     }
-    return try docker.each(flags.positional, allowsMissing: flags.bool("force")) {
+    return try docker.sendForEach(flags.positional, allowsMissing: flags.bool("force")) {
       request($0, flags)
     }
   }
@@ -39,19 +39,20 @@ struct LifeVerb: DockerVerb {
   }
 
   static let all: [any DockerVerb] = [
-    LifeVerb(path: ["stop"], flags: [timeout, FlagSpec("time", nil, .int), signal]) {
+    LifecycleVerb(path: ["stop"], flags: [timeout, FlagSpec("time", nil, .int), signal]) {
       .stop($0, stopOptions($1))
     },
-    LifeVerb(path: ["restart"], flags: [timeout, FlagSpec("time", nil, .int), signal]) {
+    LifecycleVerb(path: ["restart"], flags: [timeout, FlagSpec("time", nil, .int), signal]) {
       .restart($0, stopOptions($1))
     },
-    LifeVerb(path: ["kill"], flags: [FlagSpec("signal", "s", default: "KILL")]) {
+    LifecycleVerb(path: ["kill"], flags: [FlagSpec("signal", "s", default: "KILL")]) {
       .kill($0, signal: $1.string("signal"))
     },
-    LifeVerb(path: ["pause"]) { name, _ in .pause(name) },
-    LifeVerb(path: ["unpause"]) { name, _ in .unpause(name) },
-    LifeVerb(path: ["rm"], flags: [FlagSpec("force", "f", .bool), FlagSpec("volumes", "v", .bool)])
-    { .remove($0, force: $1.bool("force"), volumes: $1.bool("volumes")) },
+    LifecycleVerb(path: ["pause"]) { name, _ in .pause(name) },
+    LifecycleVerb(path: ["unpause"]) { name, _ in .unpause(name) },
+    LifecycleVerb(
+      path: ["rm"], flags: [FlagSpec("force", "f", .bool), FlagSpec("volumes", "v", .bool)]
+    ) { .remove($0, force: $1.bool("force"), volumes: $1.bool("volumes")) },
   ]
 }
 
@@ -60,12 +61,12 @@ struct StartVerb: DockerVerb {
   let path = ["start"]
   let aliases = [["container", "start"]]
   let arguments = "[OPTIONS] CONTAINER [CONTAINER...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [FlagSpec("attach", "a", .bool), FlagSpec("interactive", "i", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     guard flags.bool("attach") || flags.bool("interactive") else {
-      let status = try docker.each(flags.positional) { .start($0) }
+      let status = try docker.sendForEach(flags.positional) { .start($0) }
       if status != 0 {
         throw .failure("failed to start containers: \(flags.positional.joined(separator: ", "))")
       }
@@ -80,7 +81,7 @@ struct StartVerb: DockerVerb {
     _ = try docker.ask(.start(container.id))
     return try DockerAttachment(
       container: container, isInteractive: flags.bool("interactive"),
-      hasTerminal: container.order.hasTerminal, earlierLines: earlier, isPiped: isPiped
+      hasTerminal: container.createOptions.hasTerminal, earlierLines: earlier, isPiped: isPiped
     ).run(&docker)
   }
 }
@@ -90,7 +91,7 @@ struct DockerAttachVerb: DockerVerb {
   let path = ["attach"]
   let aliases = [["container", "attach"]]
   let arguments = "[OPTIONS] CONTAINER"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [
     FlagSpec("no-stdin", nil, .bool), FlagSpec("sig-proxy", nil, .bool, default: "true"),
   ]
@@ -101,8 +102,9 @@ struct DockerAttachVerb: DockerVerb {
       throw .failure("cannot attach to a stopped container, start it first")
     }
     return try DockerAttachment(
-      container: container, isInteractive: container.order.isInteractive && !flags.bool("no-stdin"),
-      hasTerminal: container.order.hasTerminal, passesSignals: flags.bool("sig-proxy"),
+      container: container,
+      isInteractive: container.createOptions.isInteractive && !flags.bool("no-stdin"),
+      hasTerminal: container.createOptions.hasTerminal, forwardsSignals: flags.bool("sig-proxy"),
       earlierLines: docker.system.log(at: docker.system.place(of: container)).count,
       attachedAt: docker.system.now()
     ).run(&docker)
@@ -114,7 +116,7 @@ struct DockerWaitVerb: DockerVerb {
   let path = ["wait"]
   let aliases = [["container", "wait"]]
   let arguments = "CONTAINER [CONTAINER...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     for name in flags.positional {
@@ -131,7 +133,7 @@ struct RenameVerb: DockerVerb {
   let path = ["rename"]
   let aliases = [["container", "rename"]]
   let arguments = "CONTAINER NEW_NAME"
-  let count = WordCount.exactly(2)
+  let count = PositionalCount.exactly(2)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     _ = try docker.ask(.rename(flags.positional[0], flags.positional[1]))

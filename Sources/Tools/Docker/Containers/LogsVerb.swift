@@ -9,17 +9,19 @@ struct DockerLogsVerb: DockerVerb {
   let path = ["logs"]
   let aliases = [["container", "logs"]]
   let arguments = "[OPTIONS] CONTAINER"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags =
-    LogChoice.flags + [FlagSpec("follow", "f", .bool)]
+    LogOptions.flags + [FlagSpec("follow", "f", .bool)]
   let ineffectiveFlags: [String] = ["details"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])
-    let logOptions = try LogChoice(flags, now: docker.system.now())
+    let logOptions = try LogOptions(flags, now: docker.system.now())
     let place = docker.system.place(of: container)
     let existingLines = docker.system.log(at: place)
-    for line in logOptions.cut(existingLines) { print(line, container, logOptions, &docker) }
+    for line in logOptions.selectLines(existingLines) {
+      print(line, container, logOptions, &docker)
+    }
     guard flags.bool("follow"), flags.string("until").isEmpty, container.isRunning else { return 0 }
     // A built-in server has no process to follow, so show its startup log and stop.
     guard let program = docker.system.mainProgram(of: place) else {
@@ -44,10 +46,10 @@ struct DockerLogsVerb: DockerVerb {
   }
 
   private func print(
-    _ line: Process.Piece, _ container: DockerContainer, _ logOptions: LogChoice,
+    _ line: Process.Piece, _ container: DockerContainer, _ logOptions: LogOptions,
     _ docker: inout DockerClient
   ) {
-    let isOutput = line.stream == .output || container.order.hasTerminal
+    let isOutput = line.stream == .output || container.createOptions.hasTerminal
     docker.system.write(
       logOptions.text(of: line), to: isOutput ? docker.system.outputSink : docker.system.errorSink)
   }

@@ -8,7 +8,7 @@ struct PsVerb: DockerVerb {
   let path = ["ps"]
   let aliases = [["container", "ls"], ["container", "list"], ["container", "ps"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [
     FlagSpec("all", "a", .bool), .filter, .format, FlagSpec("last", "n", .int, default: "-1"),
     FlagSpec("latest", "l", .bool), .noTrunc, .quiet, FlagSpec("size", "s", .bool),
@@ -96,7 +96,8 @@ struct PsVerb: DockerVerb {
       filters.matches("exited") { container.state == .exited && String(container.exitCode) == $0 },
       filters.matches("ancestor", descends),
       filters.matches("network") { name in
-        container.order.network == name || container.endpoints.contains { $0.network == name }
+        container.createOptions.network == name
+          || container.endpoints.contains { $0.network == name }
       },
       filters.matches("volume") { name in
         container.mounts.contains { $0.source == name || $0.target == name }
@@ -121,8 +122,8 @@ struct PsVerb: DockerVerb {
     let command = isUntruncated || line.count <= 20 ? line : String(line.prefix(19)) + "…"
     let image = images.first { $0.id == container.imageID }
     // If the tag has since moved or been removed, show the image ID instead.
-    let isNamed = image?.tags.contains(FamiliarName.text(container.order.image)) ?? false
-    let age = DockerUnits.span(seconds: (now - container.created).count / 1000) + " ago"
+    let isNamed = image?.tags.contains(FamiliarName.text(container.createOptions.image)) ?? false
+    let age = DockerUnits.humanDuration(seconds: (now - container.created).count / 1000) + " ago"
     let mounts = container.mounts.map { mount in
       isUntruncated || mount.source.count <= 15
         ? mount.source : String(mount.source.prefix(14)) + "…"
@@ -131,7 +132,10 @@ struct PsVerb: DockerVerb {
       ("Command", goQuoted(command)),
       ("CreatedAt", Timestamp(seconds: container.created.unixSeconds).spaced + " +0000 UTC"),
       ("ID", isUntruncated ? container.id : container.shortID),
-      ("Image", isNamed ? container.order.image : image?.shortID ?? container.order.image),
+      (
+        "Image",
+        isNamed ? container.createOptions.image : image?.shortID ?? container.createOptions.image
+      ),
       (
         "Labels",
         container.configuration.labels.map { "\($0.key)=\($0.value)" }.joined(separator: ",")
@@ -146,13 +150,13 @@ struct PsVerb: DockerVerb {
 
   private static func networks(of container: DockerContainer) -> String {
     container.endpoints.isEmpty
-      ? container.order.network : container.endpoints.map(\.network).joined(separator: ",")
+      ? container.createOptions.network : container.endpoints.map(\.network).joined(separator: ",")
   }
 
   /// The STATUS column, such as `Up 3 seconds` or `Exited (0) 5 seconds ago`.
   static func status(of container: DockerContainer, _ now: Instant) -> String {
     func span(_ since: Instant?) -> String {
-      DockerUnits.span(seconds: (now - (since ?? now)).count / 1000)
+      DockerUnits.humanDuration(seconds: (now - (since ?? now)).count / 1000)
     }
     switch container.state {
     case .created: return "Created"

@@ -8,15 +8,15 @@ struct RunVerb: DockerVerb {
   let path = ["run"]
   let aliases = [["container", "run"]]
   let arguments = "[OPTIONS] IMAGE [COMMAND] [ARG...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let stopsAtWord = true
   let flags =
-    OrderFlags.all + [
+    RunFlags.all + [
       FlagSpec("detach", "d", .bool), FlagSpec("sig-proxy", nil, .bool, default: "true"),
     ]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    var options = try OrderFlags.order(flags, &docker)
+    var options = try RunFlags.createOptions(flags, &docker)
     options.isExpectedToEnd = !flags.bool("detach")
     if options.hasTerminal, options.isInteractive, !flags.bool("detach"), !docker.input.isEmpty {
       docker.system.explain(
@@ -38,13 +38,13 @@ struct RunVerb: DockerVerb {
     }
     return try DockerAttachment(
       container: container, isInteractive: options.isInteractive, hasTerminal: options.hasTerminal,
-      passesSignals: flags.bool("sig-proxy"), isPiped: isPiped
+      forwardsSignals: flags.bool("sig-proxy"), isPiped: isPiped
     ).run(&docker)
   }
 
   /// Converts an engine error to the exit code of `docker run`: 127 if the command is not found,
   /// 126 if it cannot be executed, and 125 otherwise.
-  static func failure(_ refusal: DockerRefusal) -> Halt {
+  static func failure(_ refusal: DockerEngineError) -> Halt {
     let text = refusal.message
     let isMissing =
       text.contains("executable file not found") || text.contains("no such file or directory")
@@ -61,12 +61,12 @@ struct CreateVerb: DockerVerb {
   let path = ["create"]
   let aliases = [["container", "create"]]
   let arguments = "[OPTIONS] IMAGE [COMMAND] [ARG...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let stopsAtWord = true
-  let flags = OrderFlags.all
+  let flags = RunFlags.all
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    let options = try OrderFlags.order(flags, &docker)
+    let options = try RunFlags.createOptions(flags, &docker)
     docker.system.print(try Self.create(options, flags, &docker))
     return 0
   }
@@ -75,7 +75,7 @@ struct CreateVerb: DockerVerb {
   static func create(
     _ options: DockerCreateOptions, _ flags: ParsedFlags, _ docker: inout DockerClient
   ) throws(Halt) -> String {
-    if let problem = Reference.problem(options.image) {
+    if let problem = ReferenceGrammar.problem(options.image) {
       docker.system.explain(
         Reason(
           .command, .invalid(.image(options.image)),
@@ -85,11 +85,11 @@ struct CreateVerb: DockerVerb {
           fix: Text(
             "Correct it, or look for an empty variable or an unquoted space before it",
             "改正它，或检查它前面是否有空变量或未加引号的空格")))
-      throw docker.problem(problem)
+      throw docker.usageError(problem)
     }
     let idFile = flags.string("cidfile")
     if !idFile.isEmpty, case .text = try docker.system.find(idFile) {
-      throw docker.problem(
+      throw docker.usageError(
         "container ID file found, make sure the other container isn't running or delete \(idFile)")
     }
     if flags.string("pull") == "always" { try pull(options.image, flags, &docker) }
@@ -110,7 +110,7 @@ struct CreateVerb: DockerVerb {
         try pull(options.image, flags, &docker)
       }
     }
-    throw OrderFlags.problem("Error response from daemon: No such image: \(options.image)")
+    throw RunFlags.usageError("Error response from daemon: No such image: \(options.image)")
   }
 
   /// Pulls an image with its progress on standard error, so that standard output has only the

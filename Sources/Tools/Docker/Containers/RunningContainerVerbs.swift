@@ -10,7 +10,7 @@ struct DockerExecVerb: DockerVerb {
   let path = ["exec"]
   let aliases = [["container", "exec"]]
   let arguments = "[OPTIONS] CONTAINER COMMAND [ARG...]"
-  let count = WordCount.atLeast(2)
+  let count = PositionalCount.atLeast(2)
   let stopsAtWord = true
   let flags = [
     FlagSpec("detach", "d", .bool), FlagSpec("env", "e", .stringArray),
@@ -87,7 +87,9 @@ struct DockerExecVerb: DockerVerb {
     guard folder.hasPrefix("/") else {
       throw .exit(128, prefix + "Cwd must be an absolute path: unknown")
     }
-    let found = try docker.system.within(context) { system throws(Halt) in system.known(folder) }
+    let found = try docker.system.within(context) { system throws(Halt) in
+      system.simulatedFile(folder)
+    }
     guard found == .folder else {
       throw .exit(
         127,
@@ -119,7 +121,7 @@ struct PortVerb: DockerVerb {
   let path = ["port"]
   let aliases = [["container", "port"]]
   let arguments = "CONTAINER [PRIVATE_PORT[/PROTO]]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let container = try docker.container(flags.positional[0])
@@ -149,7 +151,7 @@ struct DockerTopVerb: DockerVerb {
   let path = ["top"]
   let aliases = [["container", "top"]]
   let arguments = "CONTAINER [ps OPTIONS]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let stopsAtWord = true
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

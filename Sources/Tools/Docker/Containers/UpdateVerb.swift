@@ -6,7 +6,7 @@ struct DockerUpdateVerb: DockerVerb {
   let path = ["update"]
   let aliases = [["container", "update"]]
   let arguments = "[OPTIONS] CONTAINER [CONTAINER...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [
     FlagSpec("cpu-period", nil, .int, default: "100000"), FlagSpec("cpu-quota", nil, .int),
     FlagSpec("cpus"),
@@ -19,13 +19,13 @@ struct DockerUpdateVerb: DockerVerb {
     }
     var change = DockerUpdate()
     if flags.isSet("memory") {
-      change.memory = try OrderFlags.bytes(flags.string("memory"), flag: "-m, --memory")
+      change.memory = try RunFlags.bytes(flags.string("memory"), flag: "-m, --memory")
     }
-    if flags.isSet("memory-swap") { change.swap = try OrderFlags.swap(flags.string("memory-swap")) }
-    if flags.isSet("cpus") { change.cpu = try OrderFlags.processors(flags.string("cpus")) }
-    change.cpu = OrderFlags.quota(flags) ?? change.cpu
-    if flags.isSet("restart") { change.restart = try OrderFlags.restart(flags.string("restart")) }
+    if flags.isSet("memory-swap") { change.swap = try RunFlags.swap(flags.string("memory-swap")) }
+    if flags.isSet("cpus") { change.cpu = try RunFlags.millicores(flags.string("cpus")) }
+    change.cpu = RunFlags.quota(flags) ?? change.cpu
+    if flags.isSet("restart") { change.restart = try RunFlags.restart(flags.string("restart")) }
     let update = change
-    return try docker.each(flags.positional) { .update($0, update) }
+    return try docker.sendForEach(flags.positional) { .update($0, update) }
   }
 }

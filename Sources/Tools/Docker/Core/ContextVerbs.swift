@@ -6,7 +6,7 @@ struct ContextListVerb: DockerVerb {
   let path = ["context", "ls"]
   let aliases = [["context", "list"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec.format, .quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -35,7 +35,7 @@ struct ContextVerb: DockerVerb {
   let shows: Bool
   var path: [String] { ["context", shows ? "show" : "use"] }
   var arguments: String { shows ? "" : "CONTEXT" }
-  var count: WordCount { shows ? .none : .exactly(1) }
+  var count: PositionalCount { shows ? .none : .exactly(1) }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let name = flags.positional.first ?? "default"

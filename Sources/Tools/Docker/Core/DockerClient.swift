@@ -43,14 +43,14 @@ struct DockerClient {
   /// Sends a request, and returns an engine error as a value. An unreachable engine still ends the
   /// command.
   mutating func `try`(_ request: DockerRequest) throws(Halt) -> Result<
-    DockerResponse, DockerRefusal
+    DockerResponse, DockerEngineError
   > {
     try shareFiles(for: request)
     if case .start(let id) = request { depend(on: id) }
     switch try system.ask(docker: request, on: machine) {
     case .failure(let status, let message, let reason):
       if let reason { system.reasons = [reason] }
-      return .failure(DockerRefusal(status: status, message: message, rule: reason?.rule))
+      return .failure(DockerEngineError(status: status, message: message, rule: reason?.rule))
     case .unreachable:
       system.explain(blockedBy: .component(.dockerd(on: engineHost)))
       throw .failure(unreachableMessage)
@@ -93,7 +93,7 @@ struct DockerClient {
   }
 
   /// A usage error. `docker run` and `docker create` exit with code 125, and other commands with 1.
-  func problem(_ text: String) -> Halt {
+  func usageError(_ text: String) -> Halt {
     verb.path == ["run"] || verb.path == ["create"]
       ? .exit(125, "docker: \(text)\n\nRun '\(verb.title) --help' for more information")
       : .failure(text)
@@ -108,7 +108,7 @@ struct DockerClient {
 
   /// Sends a request for each name, and prints the name or the error. An error does not stop the
   /// remaining requests. Returns 1 if any failed, not counting a 404 if `allowsMissing` is set.
-  mutating func each(
+  mutating func sendForEach(
     _ names: [String], allowsMissing: Bool = false, _ request: (String) -> DockerRequest
   ) throws(Halt) -> Int32 {
     var status: Int32 = 0
@@ -155,7 +155,7 @@ struct DockerClient {
 }
 
 /// An error response from the engine.
-struct DockerRefusal: Error, Hashable {
+struct DockerEngineError: Error, Hashable {
   /// The HTTP status code.
   let status: Int
   let message: String

@@ -19,7 +19,7 @@ struct DockerFilters {
         throw docker.invalid(
           text, for: "-f, --filter", "bad format of filter (expected name=value)")
       }
-      let (name, value) = OrderFlags.pair(text)
+      let (name, value) = RunFlags.splitAssignment(text)
       let key = name.lowercased()
       if keys.contains(key) {
         pairs.append((key, value))
@@ -42,7 +42,7 @@ struct DockerFilters {
 
   func matches(labels: StringMap) -> Bool {
     values("label").allSatisfy { text in
-      let (key, expected) = OrderFlags.pair(text)
+      let (key, expected) = RunFlags.splitAssignment(text)
       return labels[key].map { !text.contains("=") || $0 == expected } ?? false
     }
   }

@@ -3,7 +3,7 @@ import Flags
 import GoTemplates
 import Tree
 
-/// One row of a listing. The names are the fields of `--format` templates, as in `{{.Names}}`.
+/// One row of a listing. The names are the fields of `--format` templates, as in `{{.AccountNames}}`.
 typealias DockerRow = [(name: String, value: String)]
 
 /// Prints a listing according to `--format`: the default table, a `table` template, JSON, or a
@@ -49,7 +49,7 @@ struct DockerTable {
       }
       let rows = rows.map { row in
         let labels = (row.first { $0.name == "Labels" }?.value ?? "").split(separator: ",")
-          .map { OrderFlags.pair(String($0)) }
+          .map { RunFlags.splitAssignment(String($0)) }
         return row
           + keys.enumerated().map { index, key in
             (name: "Label\(index)", value: labels.first { $0.0 == key }?.1 ?? "")

@@ -3,7 +3,7 @@ import Simulation
 /// Formats and parses durations and sizes as Docker's go-units package does.
 package enum DockerUnits {
   /// An approximate duration, such as `About a minute` or `3 weeks`.
-  static func span(seconds: Int64) -> String {
+  static func humanDuration(seconds: Int64) -> String {
     let minutes = seconds / 60
     let hours = (seconds + 1800) / 3600
     if seconds < 1 { return "Less than a second" }

@@ -12,7 +12,7 @@ protocol DockerVerb: Sendable {
   /// The usage line after the name, such as `[OPTIONS] IMAGE [COMMAND] [ARG...]`.
   var arguments: String { get }
   /// The number of positional arguments that it accepts.
-  var count: WordCount { get }
+  var count: PositionalCount { get }
   /// The flags that the command acts on. Any other flag of the real command produces a note.
   var flags: [FlagSpec] { get }
   /// Real flags that are ignored without a note, because they would not change the simulated
@@ -42,7 +42,7 @@ extension DockerVerb {
 }
 
 /// The number of positional arguments that a command accepts.
-enum WordCount: Hashable, Sendable {
+enum PositionalCount: Hashable, Sendable {
   case none
   case exactly(Int)
   case atLeast(Int)

@@ -12,7 +12,7 @@ struct DockerInspectVerb: DockerVerb {
     "[OPTIONS] "
       + (kind.map { "\($0.uppercased()) [\($0.uppercased())...]" } ?? "NAME|ID [NAME|ID...]")
   }
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   var flags: [FlagSpec] {
     [FlagSpec("format", "f")]
       + (kind == nil ? [FlagSpec("type")] : [])

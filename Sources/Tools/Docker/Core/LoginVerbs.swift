@@ -6,7 +6,7 @@ import Tree
 struct LoginVerb: DockerVerb {
   let path = ["login"]
   let arguments = "[OPTIONS] [SERVER]"
-  let count = WordCount.atMost(1)
+  let count = PositionalCount.atMost(1)
   let flags = [
     FlagSpec("password", "p"), FlagSpec("password-stdin", nil, .bool), FlagSpec("username", "u"),
   ]
@@ -29,7 +29,7 @@ struct LoginVerb: DockerVerb {
 struct LogoutVerb: DockerVerb {
   let path = ["logout"]
   let arguments = "[SERVER]"
-  let count = WordCount.atMost(1)
+  let count = PositionalCount.atMost(1)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let server = LoginFile.server(flags.positional.first)

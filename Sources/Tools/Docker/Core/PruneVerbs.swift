@@ -10,7 +10,7 @@ struct PruneVerb: DockerVerb {
   let kind: Kind
   var path: [String] { [kind.rawValue, "prune"] }
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   var flags: [FlagSpec] {
     let all = FlagSpec("all", "a", .bool)
     return (kind == .image || kind == .volume ? [all] : []) + [
@@ -25,9 +25,9 @@ struct PruneVerb: DockerVerb {
       case .container: "all stopped containers."
       case .network: "all custom networks not used by at least one container."
       case .volume:
-        "\(pruneFilter.takesNamed ? "all" : "anonymous") local volumes not used by at least one container."
+        "\(pruneFilter.includesNamed ? "all" : "anonymous") local volumes not used by at least one container."
       case .image:
-        pruneFilter.takesNamed
+        pruneFilter.includesNamed
           ? "all images without at least one container associated to them." : "all dangling images."
       }
     if !flags.bool("force") {
@@ -48,7 +48,7 @@ struct PruneVerb: DockerVerb {
 struct SystemPruneVerb: DockerVerb {
   let path = ["system", "prune"]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [
     FlagSpec("all", "a", .bool), FlagSpec("force", "f", .bool), Pruning.filter,
     FlagSpec("volumes", nil, .bool),
@@ -77,7 +77,7 @@ struct SystemPruneVerb: DockerVerb {
     var bytes: Int64 = 0
     for kind in PruneVerb.Kind.allCases where kind != .volume || flags.bool("volumes") {
       var kindFilter = pruneFilter
-      if kind == .volume { kindFilter.takesNamed = false }
+      if kind == .volume { kindFilter.includesNamed = false }
       bytes += try Pruning.prune(kind, kindFilter, &docker)
     }
     let cache = try docker.buildCache()
@@ -101,22 +101,22 @@ private enum Pruning {
     _ flags: ParsedFlags, _ docker: inout DockerClient
   ) throws(Halt) -> DockerPruneFilter {
     var pruneFilter = DockerPruneFilter()
-    pruneFilter.takesNamed = flags.bool("all")
-    for (name, value) in flags.list("filter").map(OrderFlags.pair) {
+    pruneFilter.includesNamed = flags.bool("all")
+    for (name, value) in flags.list("filter").map(RunFlags.splitAssignment) {
       switch name {
       case "until":
-        guard let moment = DockerMoment.parse(value, now: docker.system.now()) else {
+        guard let moment = DockerTime.parse(value, now: docker.system.now()) else {
           throw .failure(
             "Error response from daemon: failed to parse value as time or duration: \(goQuoted(value))"
           )
         }
         pruneFilter.until = moment.unixSeconds
       case "dangling" where docker.verb.path[0] == "image":
-        pruneFilter.takesNamed = FlagText.bool(value) == false
+        pruneFilter.includesNamed = FlagText.bool(value) == false
       case "all" where docker.verb.path[0] == "volume":
-        pruneFilter.takesNamed = FlagText.bool(value) == true
+        pruneFilter.includesNamed = FlagText.bool(value) == true
       case "label", "label!":
-        let (label, expected) = OrderFlags.pair(value)
+        let (label, expected) = RunFlags.splitAssignment(value)
         pruneFilter.labels.append(
           DockerPruneFilter.Label(
             label, value.contains("=") ? expected : nil, isWanted: name == "label"))
@@ -165,7 +165,7 @@ private enum Pruning {
       }
     }
     guard !lines.isEmpty else { return bytes }
-    docker.system.print("Deleted \(kind.rawValue.capitalisedFirst)s:")
+    docker.system.print("Deleted \(kind.rawValue.capitalizedFirst)s:")
     for line in lines { docker.system.print(line) }
     docker.system.print("")
     return bytes

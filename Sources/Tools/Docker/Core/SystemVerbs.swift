@@ -6,7 +6,7 @@ import Tree
 struct DockerVersionVerb: DockerVerb {
   let path = ["version"]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec("format", "f")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -54,7 +54,7 @@ struct DockerInfoVerb: DockerVerb {
   let path = ["info"]
   let aliases = [["system", "info"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec("format", "f")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -131,7 +131,7 @@ struct DockerInfoVerb: DockerVerb {
 struct SystemDiskVerb: DockerVerb {
   let path = ["system", "df"]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec.format]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -194,7 +194,7 @@ struct DockerStatsVerb: DockerVerb {
   let path = ["stats"]
   let aliases = [["container", "stats"]]
   let arguments = "[OPTIONS] [CONTAINER...]"
-  let count = WordCount.any
+  let count = PositionalCount.any
   let flags = [FlagSpec("all", "a", .bool), .format, FlagSpec("no-stream", nil, .bool), .noTrunc]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

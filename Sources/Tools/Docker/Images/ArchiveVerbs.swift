@@ -6,7 +6,7 @@ struct SaveVerb: DockerVerb {
   let path = ["save"]
   let aliases = [["image", "save"]]
   let arguments = "[OPTIONS] IMAGE [IMAGE...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [Archives.output]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -23,7 +23,7 @@ struct LoadVerb: DockerVerb {
   let path = ["load"]
   let aliases = [["image", "load"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec("input", "i")]
   let ineffectiveFlags: [String] = ["quiet"]
 
@@ -50,7 +50,7 @@ struct ExportVerb: DockerVerb {
   let path = ["export"]
   let aliases = [["container", "export"]]
   let arguments = "[OPTIONS] CONTAINER"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [Archives.output]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -67,7 +67,7 @@ struct ImportVerb: DockerVerb {
   let path = ["import"]
   let aliases = [["image", "import"]]
   let arguments = "[OPTIONS] file|URL|- [REPOSITORY[:TAG]]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [ChangeFlag.spec, FlagSpec("message", "m")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -82,7 +82,7 @@ struct ImportVerb: DockerVerb {
     var commit = DockerCommit()
     commit.comment = flags.string("message")
     commit.tag = flags.positional.dropFirst().first ?? ""
-    try Reference.check(commit.tag)
+    try ReferenceGrammar.check(commit.tag)
     commit.configuration = try ChangeFlag.apply(
       flags.list("change"), to: DockerImageConfiguration())
     if case .image(let image) = try docker.ask(.importFiles(text, commit)) {

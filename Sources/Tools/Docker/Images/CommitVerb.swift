@@ -6,7 +6,7 @@ struct CommitVerb: DockerVerb {
   let path = ["commit"]
   let aliases = [["container", "commit"]]
   let arguments = "[OPTIONS] CONTAINER [REPOSITORY[:TAG]]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [FlagSpec("author", "a"), ChangeFlag.spec, FlagSpec("message", "m")]
   /// A simulated commit takes no time, so there is no need to pause the container.
   let ineffectiveFlags: [String] = ["pause"]
@@ -15,7 +15,7 @@ struct CommitVerb: DockerVerb {
     let container = try docker.container(flags.positional[0])
     var commit = DockerCommit()
     commit.tag = flags.positional.dropFirst().first ?? ""
-    try Reference.check(commit.tag)
+    try ReferenceGrammar.check(commit.tag)
     commit.comment = flags.string("message")
     commit.author = flags.string("author")
     commit.configuration = try ChangeFlag.apply(flags.list("change"), to: container.configuration)

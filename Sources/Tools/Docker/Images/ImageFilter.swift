@@ -10,7 +10,7 @@ struct ImageFilter {
 
   init(_ filters: [String], name: String?, _ docker: inout DockerClient) throws(Halt) {
     if let name { references.append(name) }
-    for (key, value) in filters.map(OrderFlags.pair) {
+    for (key, value) in filters.map(RunFlags.splitAssignment) {
       switch key {
       case "reference": references.append(value)
       case "dangling":
@@ -19,7 +19,7 @@ struct ImageFilter {
         }
         conditions.append { $0.tags.isEmpty == (value == "true" || value == "1") }
       case "label":
-        let (label, expected) = OrderFlags.pair(value)
+        let (label, expected) = RunFlags.splitAssignment(value)
         conditions.append { image in
           image.configuration.labels[label].map { label == value || $0 == expected } ?? false
         }
@@ -31,7 +31,7 @@ struct ImageFilter {
         let selectedIDs = key == "since" ? imageIDs[..<rank] : imageIDs.dropFirst(rank + 1)
         conditions.append { selectedIDs.contains($0.id) }
       case "until":
-        guard let moment = DockerMoment.parse(value, now: docker.system.now()) else {
+        guard let moment = DockerTime.parse(value, now: docker.system.now()) else {
           throw .failure(
             "Error response from daemon: failed to parse value as time or duration: \(quoted(value))"
           )

@@ -8,7 +8,7 @@ struct ImagesVerb: DockerVerb {
   let path = ["images"]
   let aliases = [["image", "ls"], ["image", "list"]]
   let arguments = "[OPTIONS] [REPOSITORY[:TAG]]"
-  let count = WordCount.atMost(1)
+  let count = PositionalCount.atMost(1)
   let flags = [FlagSpec("digests", nil, .bool), .filter, .format, .noTrunc, .quiet]
   /// BuildKit leaves no intermediate images.
   let ineffectiveFlags: [String] = ["all"]
@@ -28,7 +28,7 @@ struct ImagesVerb: DockerVerb {
         let digest =
           name.flatMap { $0.digest.isEmpty ? nil : $0.digest }
           ?? (image.digests.isEmpty ? "<none>" : image.manifestDigest)
-        let age = DockerUnits.span(seconds: now - image.created) + " ago"
+        let age = DockerUnits.humanDuration(seconds: now - image.created) + " ago"
         rows.append([
           ("Containers", "N/A"),
           ("CreatedAt", Timestamp(seconds: image.created).spaced + " +0000 UTC"),
@@ -61,7 +61,7 @@ struct HistoryVerb: DockerVerb {
   let path = ["history"]
   let aliases = [["image", "history"]]
   let arguments = "[OPTIONS] IMAGE"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [.format, FlagSpec("human", "H", .bool, default: "true"), .noTrunc, .quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -76,7 +76,8 @@ struct HistoryVerb: DockerVerb {
         ("Comment", layer.comment),
         ("CreatedAt", Timestamp(seconds: layer.created).text),
         ("CreatedBy", isUntruncated || text.count <= 45 ? text : String(text.prefix(44)) + "…"),
-        ("CreatedSince", DockerUnits.span(seconds: now - layer.created) + " ago"), ("ID", id),
+        ("CreatedSince", DockerUnits.humanDuration(seconds: now - layer.created) + " ago"),
+        ("ID", id),
         ("Size", flags.bool("human") ? DockerUnits.size(layer.size) : String(layer.size)),
       ]
     }
@@ -100,7 +101,7 @@ struct RemoveImageVerb: DockerVerb {
   let path = ["rmi"]
   let aliases = [["image", "rm"], ["image", "remove"]]
   let arguments = "[OPTIONS] IMAGE [IMAGE...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [FlagSpec("force", "f", .bool)]
   /// Simulated images have no untagged parents to prune.
   let ineffectiveFlags: [String] = ["no-prune"]
@@ -125,10 +126,10 @@ struct TagVerb: DockerVerb {
   let path = ["tag"]
   let aliases = [["image", "tag"]]
   let arguments = "SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]"
-  let count = WordCount.exactly(2)
+  let count = PositionalCount.exactly(2)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    if let problem = Reference.problem(flags.positional[1]) {
+    if let problem = ReferenceGrammar.problem(flags.positional[1]) {
       throw .failure(
         "Error parsing reference: \"\(flags.positional[1])\" is not a valid repository/tag: \(problem)"
       )

@@ -7,15 +7,15 @@ struct PullVerb: DockerVerb {
   let path = ["pull"]
   let aliases = [["image", "pull"]]
   let arguments = "[OPTIONS] NAME[:TAG|@DIGEST]"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [FlagSpec.quiet]
   let ineffectiveFlags: [String] = ["disable-content-trust"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let name = flags.positional[0]
-    if let problem = Reference.problem(name) { throw .failure(problem) }
+    if let problem = ReferenceGrammar.problem(name) { throw .failure(problem) }
     let isQuiet = flags.bool("quiet")
-    if !isQuiet, !name.contains("@"), !Reference.hasTag(name) {
+    if !isQuiet, !name.contains("@"), !ReferenceGrammar.hasTag(name) {
       docker.system.print("Using default tag: latest")
     }
     if case .failure(let refusal) = try Self.pull(name, isQuiet: isQuiet, &docker) {
@@ -28,7 +28,7 @@ struct PullVerb: DockerVerb {
   /// Pulls an image and, unless `isQuiet` is set, prints the progress of each layer.
   static func pull(
     _ name: String, isQuiet: Bool, _ docker: inout DockerClient
-  ) throws(Halt) -> Result<DockerImage, DockerRefusal> {
+  ) throws(Halt) -> Result<DockerImage, DockerEngineError> {
     let reference = ImageName(name)
     let isHub = reference.repository.hasPrefix("docker.io/")
     let path =
@@ -56,7 +56,8 @@ struct PullVerb: DockerVerb {
       let state = isNew ? "Downloaded newer image for" : "Image is up to date for"
       docker.system.print("Status: \(state) \(FamiliarName.text(name))")
       return .success(image)
-    case .success: return .failure(DockerRefusal(status: 500, message: "the engine gave no image"))
+    case .success:
+      return .failure(DockerEngineError(status: 500, message: "the engine gave no image"))
     }
   }
 }

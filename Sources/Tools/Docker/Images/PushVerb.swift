@@ -9,23 +9,25 @@ struct PushVerb: DockerVerb {
   let path = ["push"]
   let aliases = [["image", "push"]]
   let arguments = "[OPTIONS] NAME[:TAG]"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [FlagSpec("all-tags", "a", .bool), .quiet]
   let ineffectiveFlags: [String] = ["disable-content-trust"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let name = flags.positional[0]
-    if let problem = Reference.problem(name) { throw .failure(problem) }
+    if let problem = ReferenceGrammar.problem(name) { throw .failure(problem) }
     let repository = ImageName(name).repository
     let isQuiet = flags.bool("quiet")
     var names = [name]
     if flags.bool("all-tags") {
-      guard !Reference.hasTag(name) else { throw .failure("tag can't be used with --all-tags/-a") }
+      guard !ReferenceGrammar.hasTag(name) else {
+        throw .failure("tag can't be used with --all-tags/-a")
+      }
       let tags = try docker.images().flatMap(\.tags).filter {
         ImageName($0).repository == repository
       }
       if !tags.isEmpty { names = tags.sortedByBytes() }
-    } else if !Reference.hasTag(name), !isQuiet {
+    } else if !ReferenceGrammar.hasTag(name), !isQuiet {
       docker.system.print("Using default tag: latest")
     }
     if !isQuiet { docker.system.print("The push refers to repository [\(repository)]") }

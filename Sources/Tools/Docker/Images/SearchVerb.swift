@@ -6,7 +6,7 @@ import Resources
 struct SearchVerb: DockerVerb {
   let path = ["search"]
   let arguments = "[OPTIONS] TERM"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [.filter, .format, FlagSpec("limit", nil, .int)]
   let ineffectiveFlags: [String] = ["no-trunc"]
 

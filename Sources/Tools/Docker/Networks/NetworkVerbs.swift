@@ -7,7 +7,7 @@ struct NetworkListVerb: DockerVerb {
   let path = ["network", "ls"]
   let aliases = [["network", "list"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [.filter, .format, .noTrunc, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -56,7 +56,7 @@ struct NetworkListVerb: DockerVerb {
 struct NetworkCreateVerb: DockerVerb {
   let path = ["network", "create"]
   let arguments = "[OPTIONS] NETWORK"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [
     FlagSpec("attachable", nil, .bool), FlagSpec("driver", "d", default: "bridge"),
     FlagSpec("gateway"), FlagSpec("internal", nil, .bool), FlagSpec("ip-range"),
@@ -81,7 +81,7 @@ struct NetworkCreateVerb: DockerVerb {
       let (swarm, _) = try docker.swarm(
         .createNetwork(
           name, subnet: subnet,
-          labels: StringMap(flags.list("label").map(OrderFlags.pair)),
+          labels: StringMap(flags.list("label").map(RunFlags.splitAssignment)),
           isAttachable: flags.bool("attachable")))
       docker.system.print(swarm.networks.first { $0.name == name }?.id ?? "")
       return 0
@@ -105,7 +105,8 @@ struct NetworkCreateVerb: DockerVerb {
       .createNetwork(
         flags.positional[0], subnet: subnet, gateway: flags.string("gateway"),
         isInternal: flags.bool("internal"),
-        labels: StringMap(flags.list("label").map(OrderFlags.pair)), range: flags.string("ip-range")
+        labels: StringMap(flags.list("label").map(RunFlags.splitAssignment)),
+        range: flags.string("ip-range")
       ))
     if case .text(let id) = response { docker.system.print(id) }
     return 0
@@ -118,7 +119,7 @@ struct NetworkMemberVerb: DockerVerb {
   let joins: Bool
   var path: [String] { ["network", joins ? "connect" : "disconnect"] }
   let arguments = "[OPTIONS] NETWORK CONTAINER"
-  let count = WordCount.exactly(2)
+  let count = PositionalCount.exactly(2)
   var flags: [FlagSpec] {
     joins
       ? [FlagSpec("alias", nil, .stringList), FlagSpec("ip")] : []
@@ -146,13 +147,13 @@ struct RemoveVerb: DockerVerb {
   var arguments: String {
     kind == "network" ? "NETWORK [NETWORK...]" : "[OPTIONS] VOLUME [VOLUME...]"
   }
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let kind = kind
     let force = flags.bool("force")
-    return try docker.each(flags.positional, allowsMissing: force) {
+    return try docker.sendForEach(flags.positional, allowsMissing: force) {
       kind == "network" ? .removeNetwork($0) : .removeVolume($0, force: force)
     }
   }

@@ -8,7 +8,7 @@ struct VolumeListVerb: DockerVerb {
   let path = ["volume", "ls"]
   let aliases = [["volume", "list"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [.filter, .format, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -49,7 +49,7 @@ struct VolumeListVerb: DockerVerb {
 struct VolumeCreateVerb: DockerVerb {
   let path = ["volume", "create"]
   let arguments = "[OPTIONS] [VOLUME]"
-  let count = WordCount.atMost(1)
+  let count = PositionalCount.atMost(1)
   let flags = [
     FlagSpec("driver", "d", default: "local"), FlagSpec("label", nil, .stringArray),
     FlagSpec("name"),
@@ -63,7 +63,7 @@ struct VolumeCreateVerb: DockerVerb {
         "Error response from daemon: create \(name): error looking up volume plugin \(driver): plugin \(goQuoted(driver)) not found"
       )
     }
-    let labels = StringMap(flags.list("label").map(OrderFlags.pair))
+    let labels = StringMap(flags.list("label").map(RunFlags.splitAssignment))
     if case .text(let name) = try docker.ask(.createVolume(name, labels: labels)) {
       docker.system.print(name)
     }

@@ -127,10 +127,12 @@ extension ContainerSources {
         .field("build.args"), running: image.buildArguments[argument.key],
         source: argument.value.scalarText),
       Text(
-        "Image \(container.order.image) was not built with \(text) from build.args, and up builds only a missing image",
-        "镜像 \(container.order.image) 不是用 build.args 中的 \(text) 构建的，而 up 只构建缺少的镜像"),
+        "Image \(container.createOptions.image) was not built with \(text) from build.args, and up builds only a missing image",
+        "镜像 \(container.createOptions.image) 不是用 build.args 中的 \(text) 构建的，而 up 只构建缺少的镜像"),
       severity: .remark, fix: Text("Run " + command, "执行 " + command),
-      evidence: [Evidence("docker history --no-trunc " + container.order.image).lacking(text)]
+      evidence: [
+        Evidence("docker history --no-trunc " + container.createOptions.image).lacking(text)
+      ]
     ).fixed(by: command)
   }
 }

@@ -55,7 +55,7 @@ extension ContainerSources {
     let scripts: [String] = container.line.flatMap { $0.split(separator: " ") }.prefix(16)
       .compactMap { word in
         let path: String = FilePath.absolute(
-          String(word), in: FilePath.absolute(container.configuration.folder, in: "/"))
+          String(word), in: FilePath.absolute(container.configuration.workingDirectory, in: "/"))
         let isMounted: Bool = container.mounts.contains { FilePath.isWithin(path, $0.target) }
         let node: FileNode? =
           isMounted
@@ -85,7 +85,8 @@ extension ContainerSources {
     let sentence: Text
     let fix: Text
     var winner: Setting = .field("entrypoint")
-    if container.order.entrypoint == nil, entrypoint != nil, configuration.entrypoint.count == 3,
+    if container.createOptions.entrypoint == nil, entrypoint != nil,
+      configuration.entrypoint.count == 3,
       configuration.entrypoint[1] == "-c",
       !configuration.command.isEmpty, !configuration.entrypoint[2].contains("$@"),
       !configuration.entrypoint[2].contains("$0")
@@ -94,16 +95,17 @@ extension ContainerSources {
         "ignores \(arguments), because an ENTRYPOINT in shell form drops CMD and all arguments",
         "忽略了 \(arguments)，因为 shell 形式的 ENTRYPOINT 会丢弃 CMD 和所有参数")
       fix = Text("Write ENTRYPOINT as a JSON list", "把 ENTRYPOINT 写成 JSON 列表")
-    } else if container.order.entrypoint == nil, entrypoint != nil,
+    } else if container.createOptions.entrypoint == nil, entrypoint != nil,
       configuration.entrypoint.last?.hasSuffix(".sh") == false,
       !configuration.entrypoint.contains("--"),
-      ["sh", "bash"].contains(FilePath.split(container.order.command.first ?? "").name)
+      ["sh", "bash"].contains(FilePath.split(container.createOptions.command.first ?? "").name)
     {
       sentence = Text(
         "passes \(arguments) to its ENTRYPOINT as arguments, because a command replaces only CMD",
         "把 \(arguments) 当作参数传给了 ENTRYPOINT，因为命令只会取代 CMD")
-      fix = container.fix(container.order.command[0], flag: "--entrypoint", key: "entrypoint")
-    } else if container.order.entrypoint?.count == 1, container.composeService != nil,
+      fix = container.fix(
+        container.createOptions.command[0], flag: "--entrypoint", key: "entrypoint")
+    } else if container.createOptions.entrypoint?.count == 1, container.composeService != nil,
       configuration.command.isEmpty, !container.isRunning, !container.wasStopped,
       let ignored = image?.configuration.command, !ignored.isEmpty
     {
@@ -119,7 +121,7 @@ extension ContainerSources {
         "runs \(arguments), because the service's command overrides the CMD in \(last.source.name.english)",
         "运行的是 \(arguments)，因为服务的 command 覆盖了 \(last.source.name.chinese)的 CMD")
       fix = Text("To run the CMD, remove command from the service", "要运行 CMD，请删除服务的 command")
-    } else if container.order.command.isEmpty, let ignored = repeatedCommand {
+    } else if container.createOptions.command.isEmpty, let ignored = repeatedCommand {
       winner = .command
       sentence = Text(
         "doesn't run \(ignored.statement), because only the last CMD of a stage counts",

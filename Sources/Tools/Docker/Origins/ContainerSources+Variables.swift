@@ -10,7 +10,7 @@ extension ContainerSources {
     case baseImage
     case layer(DockerLayer)
     case envFile(DockerSources.Assignment)
-    case compose(Written)
+    case compose(SourceValue)
     case flag(String)
   }
 
@@ -28,10 +28,12 @@ extension ContainerSources {
       guard let value = ComposeShortSyntax.pairs(list.value)[name],
         !value.isNull || supplier(of: name) != nil
       else { continue }
-      let index: Int? = list.value.array?.lastIndex { OrderFlags.pair($0.scalarText).0 == name }
+      let index: Int? = list.value.array?.lastIndex {
+        RunFlags.splitAssignment($0.scalarText).0 == name
+      }
       found.append(
         .compose(
-          Written(
+          SourceValue(
             file: list.file, path: list.path + (index.map { "[\($0)]" } ?? "." + name),
             value: value.isNull ? .string("$" + name) : value)))
     }
@@ -101,7 +103,9 @@ extension ContainerSources {
     where key != "environment" {
       if let last = written(key).last { found += interpolationReasons(at: last, key: key) }
     }
-    for name in container.order.environment.prefix(60).map({ OrderFlags.pair($0).0 }) {
+    for name in container.createOptions.environment.prefix(60).map({
+      RunFlags.splitAssignment($0).0
+    }) {
       if case .compose(let written)? = definitions(of: name).last {
         found += interpolationReasons(at: written, key: "environment." + name)
       }
@@ -115,7 +119,7 @@ extension ContainerSources {
 
   // MARK: Interpolation
 
-  private func interpolationReasons(at written: Written, key: String) -> [Reason] {
+  private func interpolationReasons(at written: SourceValue, key: String) -> [Reason] {
     references(in: written.value).prefix(8).compactMap { reference in
       supplier(of: reference.name) == nil
         ? unset(reference, at: written, key: key) : shellValue(reference.name, key: key)
@@ -123,7 +127,9 @@ extension ContainerSources {
   }
 
   /// Explains a reference that Compose replaced with its default or an empty string.
-  private func unset(_ reference: ComposeInterpolation.Reference, at written: Written, key: String)
+  private func unset(
+    _ reference: ComposeInterpolation.Reference, at written: SourceValue, key: String
+  )
     -> Reason?
   {
     let name: String = reference.name
@@ -237,7 +243,10 @@ extension ContainerSources {
         default: []
         }
       return words.map {
-        (OrderFlags.pair($0).0, step, Origin.Source.file(path.asTyped, line: step.lines.lowerBound))
+        (
+          RunFlags.splitAssignment($0).0, step,
+          Origin.Source.file(path.asTyped, line: step.lines.lowerBound)
+        )
       }
     }
   }

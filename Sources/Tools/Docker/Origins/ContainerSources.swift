@@ -12,7 +12,7 @@ import Tree
 /// has not picked up.
 package struct ContainerSources {
   /// A value as it is written in a Compose file.
-  struct Written {
+  struct SourceValue {
     let file: String
     /// Its path in the file, such as `services.web.ports[0]`.
     let path: String
@@ -42,7 +42,7 @@ package struct ContainerSources {
     self.container = container
     place = Place(container: container.id, on: engine.host)
     image = engine.image(named: container.imageID)
-    sources = container.order.sources
+    sources = container.createOptions.sources
   }
 
   package func origin(of setting: Setting) -> Origin? {
@@ -79,7 +79,9 @@ package struct ContainerSources {
       }
     }
     // Without --service-ports, `compose run` ignores the service's ports.
-    if spelling.keys == ["ports"], container.isOneOff, container.order.ports.isEmpty { return nil }
+    if spelling.keys == ["ports"], container.isOneOff, container.createOptions.ports.isEmpty {
+      return nil
+    }
     for key in spelling.keys {
       if let last = written(key).last { return origin(of: last, as: key) }
     }
@@ -88,7 +90,7 @@ package struct ContainerSources {
 
   /// True if `docker update` has changed a setting since the container was created.
   private func isUpdated(_ flag: String) -> Bool {
-    let initial: DockerLimits = container.order.limits
+    let initial: DockerLimits = container.createOptions.limits
     return switch flag {
     case "memory": initial.memory != container.limits.memory
     case "cpus": initial.cpu != container.limits.cpu
@@ -98,25 +100,26 @@ package struct ContainerSources {
 
   private var imageOrigin: Origin? {
     container.composeService == nil
-      ? commandLineOrigin(container.order.image)
+      ? commandLineOrigin(container.createOptions.image)
       : origin(ofOption: "image") ?? origin(ofOption: "build")
   }
 
   private var commandOrigin: Origin? {
-    let words: [String] = container.order.command
+    let words: [String] = container.createOptions.command
     if !words.isEmpty {
       return sources.definition["command"]?.asList.map(\.scalarText) == words
         ? origin(ofOption: "command") : commandLineOrigin(ContainerAccount.shown(words))
     }
     let hasOwnEntrypoint: Bool =
-      container.order.entrypoint != nil || builtLayers.contains { $0.instruction == "ENTRYPOINT" }
+      container.createOptions.entrypoint != nil
+      || builtLayers.contains { $0.instruction == "ENTRYPOINT" }
     return (hasOwnEntrypoint ? origin(ofOption: "entrypoint") : origin(ofInstruction: "CMD"))
       ?? Origin(ContainerAccount.shown(container.line), from: baseImage)
   }
 
   private func origin(ofPort number: Int) -> Origin? {
     func matches(_ text: String) -> Bool {
-      (try? OrderFlags.ports(text))?.contains { $0.host == number || $0.container == number }
+      (try? RunFlags.ports(text))?.contains { $0.host == number || $0.container == number }
         ?? false
     }
     if let text = sources.flags["publish"]?.last(where: matches) {
@@ -169,10 +172,11 @@ package struct ContainerSources {
       text.split(whereSeparator: " /:@=,;'\"".contains).contains(name[...])
     }
     if container.line.contains(where: mentionsHost) { return commandOrigin }
-    let variables: [String] = container.order.environment.map(OrderFlags.pair).filter {
-      mentionsHost($0.1)
-    }
-    .map(\.0)
+    let variables: [String] = container.createOptions.environment.map(RunFlags.splitAssignment)
+      .filter {
+        mentionsHost($0.1)
+      }
+      .map(\.0)
     return variables.count == 1 ? origin(of: .variable(variables[0])) : nil
   }
 
@@ -189,7 +193,8 @@ package struct ContainerSources {
 
   var baseImage: Origin.Source {
     .layer(
-      image: builtLayers.isEmpty ? container.order.image : FamiliarName.text(image?.base ?? ""),
+      image: builtLayers.isEmpty
+        ? container.createOptions.image : FamiliarName.text(image?.base ?? ""),
       instruction: nil)
   }
 
@@ -201,10 +206,10 @@ package struct ContainerSources {
   // MARK: Compose files
 
   /// The service's definition in each file and in the services that it extends, in merge order.
-  var services: [Written] {
-    func chain(_ name: String, in file: String, depth: Int) -> [Written] {
+  var services: [SourceValue] {
+    func chain(_ name: String, in file: String, depth: Int) -> [SourceValue] {
       guard depth < 32, let value = sources.documents[file]?[["services", name]] else { return [] }
-      let definition = Written(file: file, path: "services." + name, value: value)
+      let definition = SourceValue(file: file, path: "services." + name, value: value)
       guard let base = value["extends"]?.string ?? value[["extends", "service"]]?.string else {
         return [definition]
       }
@@ -217,34 +222,34 @@ package struct ContainerSources {
   }
 
   /// Each definition's value for a dotted key, starting from the last `!reset` or `!override`.
-  func written(_ key: String) -> [Written] {
-    var found: [Written] = []
+  func written(_ key: String) -> [SourceValue] {
+    var found: [SourceValue] = []
     for service in services {
       guard let value = service.value[key.split(separator: ".").map(String.init)] else { continue }
       if ComposeYAML.tags.contains(where: { value[$0] != nil }) { found = [] }
       if value["!reset"] == nil {
         found.append(
-          Written(
+          SourceValue(
             file: service.file, path: service.path + "." + key, value: value["!override"] ?? value))
       }
     }
     return found
   }
 
-  private func items(_ key: String) -> [Written] {
+  private func items(_ key: String) -> [SourceValue] {
     written(key).flatMap { list in
       list.value.asList.enumerated().map {
-        Written(file: list.file, path: list.path + "[\($0.offset)]", value: $0.element)
+        SourceValue(file: list.file, path: list.path + "[\($0.offset)]", value: $0.element)
       }
     }
   }
 
-  func source(of written: Written) -> Origin.Source {
+  func source(of written: SourceValue) -> Origin.Source {
     let text: String = sources.files[written.file].flatMap { FileNode($0).text } ?? ""
     return .file(written.file.asTyped, line: ComposeYAML.line(of: written.path, in: text))
   }
 
-  private func origin(of written: Written, as key: String) -> Origin {
+  private func origin(of written: SourceValue, as key: String) -> Origin {
     Origin(
       "\(key): \(expanded(written.value))", from: source(of: written), suppliers(of: written.value))
   }

@@ -8,7 +8,7 @@ struct NodeListVerb: DockerVerb {
   let path = ["node", "ls"]
   let aliases = [["node", "list"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [.format, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -30,7 +30,7 @@ struct NodeListVerb: DockerVerb {
           "Unreachable"
         }
       return [
-        ("Availability", node.availability.rawValue.capitalisedFirst),
+        ("Availability", node.availability.rawValue.capitalizedFirst),
         ("EngineVersion", DockerVersion.client), ("Hostname", node.host), ("ID", node.id),
         ("ManagerStatus", status), ("Self", node.id == localNodeID ? "true" : "false"),
         ("Status", node.isReady ? "Ready" : "Down"),
@@ -55,7 +55,7 @@ struct NodeListVerb: DockerVerb {
 struct NodeUpdateVerb: DockerVerb {
   let path = ["node", "update"]
   let arguments = "[OPTIONS] NODE"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [
     FlagSpec("availability"), FlagSpec("label-add", nil, .stringArray),
     FlagSpec("label-rm", nil, .stringArray), FlagSpec("role"),
@@ -73,7 +73,8 @@ struct NodeUpdateVerb: DockerVerb {
     }
     if flags.isSet("role") { change.isManager = flags.string("role") == "manager" }
     change.labels = StringMap(
-      flags.list("label-add").map(OrderFlags.pair) + flags.list("label-rm").map { ($0, "") })
+      flags.list("label-add").map(RunFlags.splitAssignment)
+        + flags.list("label-rm").map { ($0, "") })
     _ = try docker.swarm(.changeNode(flags.positional[0], change))
     docker.system.print(flags.positional[0])
     return 0
@@ -85,7 +86,7 @@ struct NodeRoleVerb: DockerVerb {
   let promotes: Bool
   var path: [String] { ["node", promotes ? "promote" : "demote"] }
   let arguments = "NODE [NODE...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     for name in flags.positional {
@@ -112,16 +113,16 @@ struct NodeRemoveVerb: DockerVerb {
   let path = ["node", "rm"]
   let aliases = [["node", "remove"]]
   let arguments = "[OPTIONS] NODE [NODE...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let force = flags.bool("force")
-    return try docker.each(flags.positional) { .swarm(.removeNode($0, force: force)) }
+    return try docker.sendForEach(flags.positional) { .swarm(.removeNode($0, force: force)) }
   }
 }
 
 extension String {
   /// The string with its first letter in uppercase, as docker shows states.
-  var capitalisedFirst: String { prefix(1).uppercased() + dropFirst() }
+  var capitalizedFirst: String { prefix(1).uppercased() + dropFirst() }
 }

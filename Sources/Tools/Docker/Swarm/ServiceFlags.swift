@@ -49,19 +49,19 @@ enum ServiceFlags {
     func time(_ name: String) -> Milliseconds? {
       flags.isSet(name) ? Milliseconds(flags.duration(name).nanoseconds / 1_000_000) : nil
     }
-    var options = spec.template.order
+    var options = spec.template.createOptions
     if flags.isSet("entrypoint") {
       options.entrypoint = ComposeShortSyntax.words(flags.string("entrypoint")) ?? []
     }
     if flags.isSet("hostname") { options.hostName = flags.string("hostname") }
     if flags.isSet("user") { options.user = flags.string("user") }
-    if flags.isSet("workdir") { options.folder = flags.string("workdir") }
+    if flags.isSet("workdir") { options.workingDirectory = flags.string("workdir") }
     if flags.isSet("limit-memory") {
-      options.limits.memory = try OrderFlags.bytes(
+      options.limits.memory = try RunFlags.bytes(
         flags.string("limit-memory"), flag: "--limit-memory")
     }
     if flags.isSet("limit-cpu") {
-      options.limits.cpu = try OrderFlags.processors(flags.string("limit-cpu"))
+      options.limits.cpu = try RunFlags.millicores(flags.string("limit-cpu"))
     }
     if let grace = time("stop-grace-period") { options.stopSeconds = grace.count / 1000 }
     if flags.isSet("health-cmd") {
@@ -70,7 +70,7 @@ enum ServiceFlags {
       if flags.isSet("health-retries") { check.retries = flags.int("health-retries") }
       options.health = check
     }
-    spec.template.order = options
+    spec.template.createOptions = options
     if flags.isSet("restart-condition") {
       let text = flags.string("restart-condition")
       guard let condition = SwarmRestart.Condition(rawValue: text) else {
@@ -97,14 +97,14 @@ enum ServiceFlags {
     var ports: [DockerPort] = []
     for text in texts {
       guard text.contains("target=") else {
-        ports += try OrderFlags.ports(text)
+        ports += try RunFlags.ports(text)
         continue
       }
-      let parts = text.split(separator: ",").map { OrderFlags.pair(String($0)) }
+      let parts = text.split(separator: ",").map { RunFlags.splitAssignment(String($0)) }
       func value(_ name: String) -> String { parts.first { $0.0 == name }?.1 ?? "" }
       let published = value("published")
       let suffix = value("protocol").isEmpty ? "" : "/" + value("protocol")
-      ports += try OrderFlags.ports(
+      ports += try RunFlags.ports(
         (published.isEmpty ? "" : published + ":") + value("target") + suffix)
     }
     return ports

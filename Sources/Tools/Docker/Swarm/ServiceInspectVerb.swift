@@ -9,7 +9,7 @@ import Tree
 struct ServiceInspectVerb: DockerVerb {
   let path = ["service", "inspect"]
   let arguments = "[OPTIONS] SERVICE [SERVICE...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [FlagSpec("format", "f"), FlagSpec("pretty", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -46,7 +46,7 @@ struct ServiceInspectVerb: DockerVerb {
       docker.system.report(NetworkToolLimitations.swarm["SERVICE", shownAs: service.spec.name])
     }
     let spec = service.spec
-    let options = spec.template.order
+    let options = spec.template.createOptions
     let ports = spec.template.ports.map { port -> Value in
       [
         "Protocol": .string(port.transport), "TargetPort": .int(Int64(port.container)),
@@ -105,9 +105,9 @@ struct ServiceInspectVerb: DockerVerb {
     }
     text +=
       "UpdateConfig:\n Parallelism:\t\(spec.parallelism)\n On failure:\t\(spec.rollsBack ? "rollback" : "pause")\n Update order:      stop-first\n"
-    text += "ContainerSpec:\n Image:\t\t\(FamiliarName.text(spec.template.order.image))\n"
-    if !spec.template.order.command.isEmpty {
-      text += " Args:\t\t\(spec.template.order.command.joined(separator: " ")) \n"
+    text += "ContainerSpec:\n Image:\t\t\(FamiliarName.text(spec.template.createOptions.image))\n"
+    if !spec.template.createOptions.command.isEmpty {
+      text += " Args:\t\t\(spec.template.createOptions.command.joined(separator: " ")) \n"
     }
     text += "Endpoint Mode:\tvip\n"
     if !spec.template.ports.isEmpty { text += "Ports:\n" }

@@ -8,7 +8,7 @@ import Tree
 struct ServiceCreateVerb: DockerVerb {
   let path = ["service", "create"]
   let arguments = "[OPTIONS] IMAGE [COMMAND] [ARG...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let stopsAtWord = true
   let flags =
     ServiceFlags.common + [
@@ -43,13 +43,14 @@ struct ServiceCreateVerb: DockerVerb {
     case let mode:
       throw .failure("unknown mode: \(mode), only replicated and global supported")
     }
-    spec.labels = StringMap(flags.list("label").map(OrderFlags.pair))
-    spec.template.order.image = flags.positional[0]
-    spec.template.order.command = Array(flags.positional.dropFirst())
-    spec.template.order.environment = flags.list("env")
-    spec.template.order.labels = StringMap(flags.list("container-label").map(OrderFlags.pair))
+    spec.labels = StringMap(flags.list("label").map(RunFlags.splitAssignment))
+    spec.template.createOptions.image = flags.positional[0]
+    spec.template.createOptions.command = Array(flags.positional.dropFirst())
+    spec.template.createOptions.environment = flags.list("env")
+    spec.template.createOptions.labels = StringMap(
+      flags.list("container-label").map(RunFlags.splitAssignment))
     for text in flags.list("mount") {
-      spec.template.order.mounts.append(try OrderFlags.mount(text, &docker))
+      spec.template.createOptions.mounts.append(try RunFlags.mount(text, &docker))
     }
     spec.template.constraints = flags.list("constraint")
     spec.template.networks = requestedNetworks
@@ -70,7 +71,7 @@ struct ServiceListVerb: DockerVerb {
   let path = ["service", "ls"]
   let aliases = [["service", "list"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [.filter, .format, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -100,7 +101,7 @@ struct ServiceListVerb: DockerVerb {
       let ports = service.spec.template.ports.sorted { $0.host < $1.host }
       return [
         ("ID", String(service.id.prefix(12))),
-        ("Image", FamiliarName.text(service.spec.template.order.image)),
+        ("Image", FamiliarName.text(service.spec.template.createOptions.image)),
         ("Mode", service.spec.replicas == nil ? "global" : "replicated"),
         ("Name", service.spec.name),
         (
@@ -124,13 +125,13 @@ struct ServiceListVerb: DockerVerb {
 struct ServiceScaleVerb: DockerVerb {
   let path = ["service", "scale"]
   let arguments = "SERVICE=REPLICAS [SERVICE=REPLICAS...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let flags = [FlagSpec("detach", "d", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     var scaled: [String] = []
     for text in flags.positional {
-      let (name, value) = OrderFlags.pair(text)
+      let (name, value) = RunFlags.splitAssignment(text)
       guard !name.isEmpty, !value.isEmpty else {
         throw .failure(
           "invalid scale specifier '\(text)'.\nSee 'docker service scale --help'.\n\nUsage:  docker service scale \(arguments)\n\nScale one or multiple replicated services"
@@ -163,7 +164,7 @@ struct ServiceScaleVerb: DockerVerb {
 struct ServiceUpdateVerb: DockerVerb {
   let path = ["service", "update"]
   let arguments = "[OPTIONS] SERVICE"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags =
     ServiceFlags.common + [
       FlagSpec("args"), FlagSpec("constraint-add", nil, .stringArray),
@@ -184,22 +185,24 @@ struct ServiceUpdateVerb: DockerVerb {
       throw .failure("Error response from daemon: service \(name) not found")
     }
     var spec = swarm.services[index].spec
-    if flags.isSet("image") { spec.template.order.image = flags.string("image") }
+    if flags.isSet("image") { spec.template.createOptions.image = flags.string("image") }
     if flags.isSet("args") {
-      spec.template.order.command = ComposeShortSyntax.words(flags.string("args")) ?? []
+      spec.template.createOptions.command = ComposeShortSyntax.words(flags.string("args")) ?? []
     }
     for variable in flags.list("env-rm") + flags.list("env-add") {
       let key = variable.prefix { $0 != "=" } + "="
-      spec.template.order.environment.removeAll { $0.hasPrefix(key) }
+      spec.template.createOptions.environment.removeAll { $0.hasPrefix(key) }
     }
-    spec.template.order.environment += flags.list("env-add")
+    spec.template.createOptions.environment += flags.list("env-add")
     for text in flags.list("mount-add") {
-      spec.template.order.mounts.append(try OrderFlags.mount(text, &docker))
+      spec.template.createOptions.mounts.append(try RunFlags.mount(text, &docker))
     }
-    spec.template.order.mounts.removeAll { flags.list("mount-rm").contains($0.target) }
+    spec.template.createOptions.mounts.removeAll { flags.list("mount-rm").contains($0.target) }
     spec.template.constraints.removeAll { flags.list("constraint-rm").contains($0) }
     spec.template.constraints += flags.list("constraint-add")
-    for (key, value) in flags.list("label-add").map(OrderFlags.pair) { spec.labels[key] = value }
+    for (key, value) in flags.list("label-add").map(RunFlags.splitAssignment) {
+      spec.labels[key] = value
+    }
     for key in flags.list("label-rm") { spec.labels[key] = nil }
     spec.template.ports.removeAll { port in
       flags.list("publish-rm").contains { $0 == String(port.container) }
@@ -220,7 +223,7 @@ struct ServiceUpdateVerb: DockerVerb {
 struct ServiceRollbackVerb: DockerVerb {
   let path = ["service", "rollback"]
   let arguments = "[OPTIONS] SERVICE"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [FlagSpec("detach", "d", .bool), FlagSpec("quiet", "q", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -237,10 +240,10 @@ struct ServiceRemoveVerb: DockerVerb {
   let path = ["service", "rm"]
   let aliases = [["service", "remove"]]
   let arguments = "SERVICE [SERVICE...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    try docker.each(flags.positional) { .swarm(.remove($0)) }
+    try docker.sendForEach(flags.positional) { .swarm(.remove($0)) }
   }
 }
 
@@ -249,8 +252,8 @@ struct ServiceRemoveVerb: DockerVerb {
 struct ServiceLogsVerb: DockerVerb {
   let path = ["service", "logs"]
   let arguments = "[OPTIONS] SERVICE|TASK"
-  let count = WordCount.exactly(1)
-  let flags = LogChoice.flags + [FlagSpec("raw", nil, .bool)]
+  let count = PositionalCount.exactly(1)
+  let flags = LogOptions.flags + [FlagSpec("raw", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let name = flags.positional[0]
@@ -262,12 +265,12 @@ struct ServiceLogsVerb: DockerVerb {
     guard service != nil || !tasks.isEmpty else {
       throw .failure("no such task or service: \(name)")
     }
-    let logOptions = try LogChoice(flags, now: docker.system.now())
+    let logOptions = try LogOptions(flags, now: docker.system.now())
     for task in tasks {
       let host = swarm.nodes.first { $0.id == task.node }?.host ?? ""
       let title = "\(swarm.name(of: task)).\(task.id.prefix(12))@\(host)"
       let log = docker.system.log(at: .container(node: host, pod: "", name: task.container))
-      for line in logOptions.cut(log) {
+      for line in logOptions.selectLines(log) {
         docker.system.write(
           (flags.bool("raw") ? "" : title + "    | ") + logOptions.text(of: line),
           to: line.stream == .output ? docker.system.outputSink : docker.system.errorSink)

@@ -8,7 +8,7 @@ struct StackDeployVerb: DockerVerb {
   let path = ["stack", "deploy"]
   let aliases = [["stack", "up"]]
   let arguments = "[OPTIONS] STACK"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [
     FlagSpec("compose-file", "c", .stringArray), FlagSpec("detach", "d", .bool, default: "true"),
     FlagSpec("prune", nil, .bool),
@@ -115,10 +115,10 @@ struct StackDeployVerb: DockerVerb {
     spec.labels = [Self.label: stack]
     var keys = service.reader
     spec.replicas = keys.text("deploy.mode") == "global" ? nil : service.replicas
-    for (name, value) in keys.entries("deploy.labels").map(OrderFlags.pair) {
+    for (name, value) in keys.entries("deploy.labels").map(RunFlags.splitAssignment) {
       spec.labels[name] = value
     }
-    var options = service.order
+    var options = service.createOptions
     spec.template.ports = options.ports
     options.ports = []
     options.labels[Self.label] = stack
@@ -131,7 +131,7 @@ struct StackDeployVerb: DockerVerb {
     }
     // The service's name in the file, without the stack's prefix, also resolves on its networks.
     options.aliases = [service.name] + service.networks.flatMap(\.aliases)
-    spec.template.order = options
+    spec.template.createOptions = options
     spec.template.networks = service.networks.map {
       project.engineName(of: $0.network, in: "networks")
     }
@@ -167,7 +167,7 @@ struct StackListVerb: DockerVerb {
   let path = ["stack", "ls"]
   let aliases = [["stack", "list"]]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec.format]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -183,11 +183,11 @@ struct StackListVerb: DockerVerb {
 
 /// `docker stack services` and `docker stack ps`: `docker service ls` and `docker service ps` for
 /// one stack.
-struct StackLookVerb: DockerVerb {
+struct StackContentsVerb: DockerVerb {
   let showsTasks: Bool
   var path: [String] { ["stack", showsTasks ? "ps" : "services"] }
   let arguments = "[OPTIONS] STACK"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   var flags: [FlagSpec] { [.filter, .format, .quiet] + (showsTasks ? [.noTrunc] : []) }
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -208,7 +208,7 @@ struct StackRemoveVerb: DockerVerb {
   let path = ["stack", "rm"]
   let aliases = [["stack", "remove"], ["stack", "down"]]
   let arguments = "[OPTIONS] STACK [STACK...]"
-  let count = WordCount.atLeast(1)
+  let count = PositionalCount.atLeast(1)
   let ineffectiveFlags: [String] = ["detach"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

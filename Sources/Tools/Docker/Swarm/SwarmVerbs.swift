@@ -11,7 +11,7 @@ extension DockerClient {
   }
 
   /// Prints the `docker swarm join` command that adds another machine through `node`.
-  mutating func tellJoining(_ swarm: Swarm, _ node: String, asManager: Bool) {
+  mutating func printJoinCommand(_ swarm: Swarm, _ node: String, asManager: Bool) {
     let address = swarm.nodes.first { $0.id == node }?.address ?? ""
     let token = asManager ? swarm.managerToken : swarm.workerToken
     system.print(
@@ -24,13 +24,13 @@ extension DockerClient {
 struct SwarmInitVerb: DockerVerb {
   let path = ["swarm", "init"]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec("advertise-addr")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let (swarm, node) = try docker.swarm(.begin(address: flags.string("advertise-addr")))
     docker.system.print("Swarm initialized: current node (\(node)) is now a manager.\n")
-    docker.tellJoining(swarm, node, asManager: false)
+    docker.printJoinCommand(swarm, node, asManager: false)
     docker.system.print(
       "To add a manager to this swarm, run 'docker swarm join-token manager' and follow the instructions."
     )
@@ -42,7 +42,7 @@ struct SwarmInitVerb: DockerVerb {
 struct SwarmJoinVerb: DockerVerb {
   let path = ["swarm", "join"]
   let arguments = "[OPTIONS] HOST:PORT"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [FlagSpec("token")]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -58,7 +58,7 @@ struct SwarmJoinVerb: DockerVerb {
 struct JoinTokenVerb: DockerVerb {
   let path = ["swarm", "join-token"]
   let arguments = "[OPTIONS] (worker|manager)"
-  let count = WordCount.exactly(1)
+  let count = PositionalCount.exactly(1)
   let flags = [FlagSpec("quiet", "q", .bool), FlagSpec("rotate", nil, .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -75,7 +75,7 @@ struct JoinTokenVerb: DockerVerb {
     if flags.bool("quiet") {
       docker.system.print(isManager ? swarm.managerToken : swarm.workerToken)
     } else {
-      docker.tellJoining(swarm, node, asManager: isManager)
+      docker.printJoinCommand(swarm, node, asManager: isManager)
     }
     return 0
   }
@@ -85,7 +85,7 @@ struct JoinTokenVerb: DockerVerb {
 struct SwarmLeaveVerb: DockerVerb {
   let path = ["swarm", "leave"]
   let arguments = "[OPTIONS]"
-  let count = WordCount.none
+  let count = PositionalCount.none
   let flags = [FlagSpec("force", "f", .bool)]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {

@@ -9,7 +9,7 @@ struct TaskListVerb: DockerVerb {
   let ofNodes: Bool
   var path: [String] { [ofNodes ? "node" : "service", "ps"] }
   var arguments: String { "[OPTIONS] " + (ofNodes ? "[NODE...]" : "SERVICE [SERVICE...]") }
-  var count: WordCount { ofNodes ? .any : .atLeast(1) }
+  var count: PositionalCount { ofNodes ? .any : .atLeast(1) }
   let flags = [.filter, .format, .noTrunc, FlagSpec.quiet]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -36,7 +36,7 @@ struct TaskListVerb: DockerVerb {
       &docker)
     tasks = tasks.filter { task in
       filters.matches("desired-state") {
-        task.wanted.rawValue == $0 || $0 == "running" && task.isWanted
+        task.desiredState.rawValue == $0 || $0 == "running" && task.isWanted
       }
         && filters.matches("node") { swarm.node($0).map { swarm.nodes[$0].id } == task.node }
         && filters.matches("name") { swarm.name(of: task).hasPrefix($0) }
@@ -61,16 +61,16 @@ struct TaskListVerb: DockerVerb {
       let name = swarm.name(of: task)
       let isEarlierTask = name == previousName
       previousName = name
-      let span = DockerUnits.span(seconds: (now - task.since).count / 1000).lowercased()
+      let span = DockerUnits.humanDuration(seconds: (now - task.since).count / 1000).lowercased()
       let problem =
         isUntruncated || task.problem.count <= 30
         ? task.problem : String(task.problem.prefix(29)) + "…"
       return [
-        ("CurrentState", "\(task.state.rawValue.capitalisedFirst) \(span) ago"),
-        ("DesiredState", task.wanted.rawValue.capitalisedFirst),
+        ("CurrentState", "\(task.state.rawValue.capitalizedFirst) \(span) ago"),
+        ("DesiredState", task.desiredState.rawValue.capitalizedFirst),
         ("Error", problem.isEmpty ? "" : "\"\(problem)\""),
         ("ID", isUntruncated ? task.id : String(task.id.prefix(12))),
-        ("Image", FamiliarName.text(task.template.order.image)),
+        ("Image", FamiliarName.text(task.template.createOptions.image)),
         ("Name", (isEarlierTask && isTable ? " \\_ " : "") + name),
         ("Node", swarm.nodes.first { $0.id == task.node }?.host ?? ""), ("Ports", ""),
       ]

@@ -57,7 +57,8 @@ enum ChartFolder {
       }
     }
     files.sort { $0.path.precedes($1.path) }
-    let simulatedFiles = Set(files.filter { system.known(root + "/" + $0.path) != nil }.map(\.path))
+    let simulatedFiles = Set(
+      files.filter { system.simulatedFile(root + "/" + $0.path) != nil }.map(\.path))
     try fill(&files, for: .chart, &system) { simulatedFiles.contains($0) || isLoaded($0) }
     if files.contains(where: iteratesOverFiles) { try fillAll(&files, in: root, &system) }
     return files

@@ -156,7 +156,7 @@ extension ChartRun {
   /// - Parameter read: Returns the current text of a file, or nil if it is unknown.
   package func staleFile(_ read: (String, Place) -> String?) -> Reason? {
     guard !isRollback, let revision else { return nil }
-    let upgrade: String = repeated("upgrade")
+    let upgrade: String = commandWithInputs("upgrade")
     func stale(_ name: String, _ change: Text, _ evidence: [Evidence]) -> Reason {
       Reason(
         subject, .stale(.file(name)),

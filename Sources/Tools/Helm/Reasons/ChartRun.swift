@@ -60,7 +60,7 @@ package struct ChartRun: ClientNote {
   }
 
   /// Like `command`, but with this run's chart and value flags.
-  func repeated(_ verb: String) -> String {
+  func commandWithInputs(_ verb: String) -> String {
     let source: [String] = ["repo", "version"].filter(input.flags.isSet).map {
       "--\($0) " + shellQuoted(input.flags.string($0))
     }
@@ -75,7 +75,7 @@ package struct ChartRun: ClientNote {
   }
 
   /// Returns the file for a template's internal name, if the chart is in a local folder.
-  func ownFile(_ template: String) -> ChartFile? {
+  func localFile(_ template: String) -> ChartFile? {
     let inner = String(template.drop { $0 != "/" }.dropFirst())
     guard input.folder != nil, let file = input.chart.raw.first(where: { $0.path == inner }) else {
       return nil
@@ -84,20 +84,20 @@ package struct ChartRun: ClientNote {
   }
 
   func name(_ template: String, line: Int) -> Text {
-    Origin.Source.file(ownFile(template)?.path ?? template, line: line).name
+    Origin.Source.file(localFile(template)?.path ?? template, line: line).name
   }
 
   func name(_ location: TemplateTrace.Location) -> Text { name(location.file, line: location.line) }
 
   func evidence(_ template: String, line: Int, from first: Int? = nil) -> [Evidence] {
-    ownFile(template).map { [.line(line, of: $0.path, $0.content, from: first)] } ?? []
+    localFile(template).map { [.line(line, of: $0.path, $0.content, from: first)] } ?? []
   }
 
   func evidence(_ location: TemplateTrace.Location) -> [Evidence] {
     evidence(location.file, line: location.line)
   }
 
-  func setting(_ template: String) -> Setting { .file(ownFile(template)?.path ?? template) }
+  func setting(_ template: String) -> Setting { .file(localFile(template)?.path ?? template) }
 }
 
 extension ReleaseInput {

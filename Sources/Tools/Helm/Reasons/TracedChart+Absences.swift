@@ -95,7 +95,7 @@ extension TracedChart {
   private func falseCondition(_ kind: String, _ name: String, in namespace: String) -> Reason? {
     var tried: Set<ValuePath> = []
     for branch in trace.branches
-    where run.ownFile(branch.code.location.file)?.content.contains("kind: " + kind) == true {
+    where run.localFile(branch.code.location.file)?.content.contains("kind: " + kind) == true {
       for path in branch.condition.inputs where values[path] == nil || values[path]?.bool == false {
         guard tried.count < Self.trialLimit, tried.insert(path).inserted,
           let enabled: [ChartFile] = try? run.input.chart.renderFiles(

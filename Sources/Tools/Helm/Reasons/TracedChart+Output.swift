@@ -28,7 +28,7 @@ extension TracedChart {
       })
     else { return nil }
     let errorLine: Int? = Manifest.reading(file.content).error?.line
-    let command: String = run.repeated("template") + " --debug"
+    let command: String = run.commandWithInputs("template") + " --debug"
     let repaired: Reason? = repair(of: file.path, upTo: errorLine ?? .max, command) { text, added in
       // Mistakes tend to recur, so a later error is progress.
       Rendering.accepts(text)
@@ -67,7 +67,7 @@ extension TracedChart {
           documents.contains { $0.value.string(at: key).isEmpty }
         })
       else { continue }
-      let name: String = run.ownFile(file.path)?.path ?? file.path
+      let name: String = run.localFile(file.path)?.path ?? file.path
       let comment: String? = file.content.scannedLines.first {
         $0.hasPrefix("#") && $0.contains(key + ":")
       }
@@ -81,7 +81,9 @@ extension TracedChart {
           : Text(
             "Move \(key) out of the comment; -}} joins a line to the one above",
             "把 \(key) 移出注释；-}} 会把下一行接到上一行末尾"),
-        evidence: [Evidence(run.repeated("template"), shows: comment ?? "Source: " + file.path)])
+        evidence: [
+          Evidence(run.commandWithInputs("template"), shows: comment ?? "Source: " + file.path)
+        ])
     }
     return nil
   }
@@ -93,7 +95,7 @@ extension TracedChart {
     guard let template: String = field("kind", kind: kind, name: name)?.template else {
       return refusal
     }
-    let command: String = run.repeated("template")
+    let command: String = run.commandWithInputs("template")
     var found: Field?
     if case .field(let path)? = refusal.rule.setting { found = field(path, kind: kind, name: name) }
     let content: String = files.first { $0.path == template }?.content ?? ""
@@ -141,7 +143,7 @@ extension TracedChart {
       let tree: Value = document.value
       guard let type = Catalog.builtIn.first(where: { $0.resource.kind == tree.string(at: "kind") })
       else { return count }
-      return count + ManifestCheck(type: type, manifest: tree, minor: .max).misfits().count
+      return count + ManifestCheck(type: type, manifest: tree, minor: .max).schemaFaults().count
     }
   }
 

@@ -20,7 +20,7 @@ extension TracedChart {
       for span in trace.spans[file.path] ?? [] where found.isEmpty {
         guard let operand = span.operand,
           operand.value.isNil || span.text.allSatisfy({ $0.isWhitespace || $0 == "\"" }),
-          let source: ChartFile = run.ownFile(file.path)
+          let source: ChartFile = run.localFile(file.path)
         else { continue }
         if operand.inputs.count == 1, let path = operand.inputs.first,
           layers.winner(of: path) == nil, values[path] == nil

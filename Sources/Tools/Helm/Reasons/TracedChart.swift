@@ -76,7 +76,7 @@ package struct TracedChart {
       where document.value.string(at: "kind") == kind
         && document.value.string(at: "metadata", "name") == name
       {
-        guard let line: Int = document.place(of: path)?.line else { continue }
+        guard let line: Int = document.position(of: path)?.line else { continue }
         return Field(
           template: file.path, path: path,
           value: FieldPath.fields(of: document.value).first {
@@ -149,7 +149,7 @@ package struct TracedChart {
     let paths: [ValuePath] = supplied.isEmpty ? all : supplied
     if let origin = origin(label, withChartFieldsIn: field, besides: all) { return origin }
     guard let first = paths.first, all.allSatisfy({ layers.winner(of: $0) != nil }) else {
-      let localTemplate: ChartFile? = run.ownFile(field.template)
+      let localTemplate: ChartFile? = run.localFile(field.template)
       return Origin(
         label,
         from: localTemplate.map { .file($0.path, line: piece.templateLine) }

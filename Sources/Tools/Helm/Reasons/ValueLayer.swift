@@ -32,7 +32,7 @@ struct ValueLayer: Sendable {
     let document: ManifestDocument? = Manifest.reading(file.content).documents.last {
       $0.value[inner] != nil
     }
-    return .file(name, line: document?.place(of: inner.dotted)?.line)
+    return .file(name, line: document?.position(of: inner.dotted)?.line)
   }
 
   func name(of path: ValuePath) -> Text {

@@ -67,7 +67,8 @@ extension ClusterClient {
           } ?? .none
         let mark: String = "meta.helm.sh/release-name: " + (owner ?? release.name)
         let shown: Evidence = .kubectl(
-          "get \(object.resource.word) \(object.name) -o yaml", in: object.namespace, shows: mark)
+          "get \(object.resource.cliName) \(object.name) -o yaml", in: object.namespace, shows: mark
+        )
         session.system.explain(
           Reason(
             .command,
@@ -103,7 +104,7 @@ extension ClusterClient {
     if serverSide { return try apply(object, force: false) }
     var request: Request = object.request(.create)
     request.body = .tree(object.tree ?? .null)
-    return try write(object, request)?.words
+    return try write(object, request)?.errorText
   }
 
   /// Sends a write and returns its failure, if any. Records the failure in `refusals` for `why`.
@@ -132,7 +133,7 @@ extension ClusterClient {
     guard let status = try write(object, request) else { return nil }
     return
       (status.code == 409 ? "conflict occurred while applying" : "server-side apply failed for")
-      + " object \(title): \(status.words)"
+      + " object \(title): \(status.errorText)"
   }
 
   /// Client-side apply: a three-way strategic merge, or a two-way merge patch for custom resources.
@@ -144,7 +145,7 @@ extension ClusterClient {
       new.set("metadata", "resourceVersion", to: live[["metadata", "resourceVersion"]])
       var request: Request = object.request(.update)
       request.body = .tree(new)
-      return try write(object, request).map { "failed to replace object: " + $0.words }
+      return try write(object, request).map { "failed to replace object: " + $0.errorText }
     }
     var request: Request = object.request(.patch)
     request.apiVersion = new.string(at: "apiVersion")
@@ -160,7 +161,7 @@ extension ClusterClient {
       failure = try write(object, request)
     }
     return failure.map {
-      "cannot patch \(goQuoted(object.name)) with kind \(object.resource.kind): \($0.words)"
+      "cannot patch \(goQuoted(object.name)) with kind \(object.resource.kind): \($0.errorText)"
     }
   }
 
@@ -212,7 +213,7 @@ extension ClusterClient {
       var request: Request = object.request(.delete)
       request.propagation = propagation
       if let status = try session.request(request).failure, status.code != 404 {
-        problems.append(status.words)
+        problems.append(status.errorText)
       }
     }
     if !problems.isEmpty { throw .helm(problems.joined(separator: "; ")) }

@@ -36,7 +36,7 @@ extension ClusterClient {
     try once { cluster throws(Halt) in
       var request = Request(.list, Catalog.secrets, namespace: namespace)
       request.labelSelector = selector
-      return try cluster.demand(request).listed.compactMap { Self.decode($0.tree) }
+      return try cluster.requireSuccess(request).listed.compactMap { Self.decode($0.tree) }
         .sorted { $0.revision < $1.revision }
     }
   }
@@ -91,7 +91,7 @@ extension ClusterClient {
 
   mutating func purge(_ releases: some Sequence<HelmRelease>) throws(Halt) {
     for release in releases {
-      try demand(
+      try requireSuccess(
         Request(.delete, Catalog.secrets, namespace: release.namespace, name: release.secretName))
     }
   }
@@ -112,7 +112,7 @@ extension ClusterClient {
       "metadata": ["name": .string(release.secretName), "labels": .object(labels)],
       "data": ["release": .string(payload)],
     ])
-    try demand(request)
+    try requireSuccess(request)
   }
 
   private static func encode(_ release: HelmRelease) -> String {

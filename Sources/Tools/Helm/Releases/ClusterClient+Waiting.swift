@@ -28,7 +28,7 @@ extension ClusterClient {
       }
       if state?.isSettled != true { hasTimedOut = true }
       if let detail = state == nil
-        ? "status: NotFound, message: Resource not found" : state?.complaint
+        ? "status: NotFound, message: Resource not found" : state?.errorDetail
       {
         session.system.explain(blockedBy: object.subject)
         problems.append("\(Self.title(object)) not ready. \(detail)")

@@ -16,7 +16,7 @@ struct ClusterClient {
   mutating func connect() throws(Halt) {
     session.manager = "helm"
     let response: Response
-    do throws(Halt) { response = try session.ask("/version") } catch {
+    do throws(Halt) { response = try session.getNonResource("/version") } catch {
       guard error.helmMessage != nil else { throw error }
       throw .helm(
         "Get \"http://localhost:8080/version\": dial tcp 127.0.0.1:8080: connect: connection refused"
@@ -25,7 +25,7 @@ struct ClusterClient {
     if let status = response.failure {
       throw .helm(
         status.code == 401
-          ? "the server has asked for the client to provide credentials" : status.words)
+          ? "the server has asked for the client to provide credentials" : status.errorText)
     }
     serverVersion = response.tree?.string(at: "gitVersion") ?? ""
   }
@@ -47,9 +47,9 @@ struct ClusterClient {
 
   /// Sends a request, and throws if the response is a failure.
   @discardableResult
-  mutating func demand(_ request: Request) throws(Halt) -> Response {
+  mutating func requireSuccess(_ request: Request) throws(Halt) -> Response {
     let response: Response = try session.request(request)
-    if let status = response.failure { throw .helm(status.words) }
+    if let status = response.failure { throw .helm(status.errorText) }
     return response
   }
 
@@ -57,7 +57,7 @@ struct ClusterClient {
   mutating func get(_ object: Target) throws(Halt) -> Value? {
     if object.name.isEmpty { return nil }
     let response: Response = try session.request(object.request(.get))
-    if let status = response.failure, status.code != 404 { throw .helm(status.words) }
+    if let status = response.failure, status.code != 404 { throw .helm(status.errorText) }
     return response.tree
   }
 
@@ -122,7 +122,7 @@ struct ClusterClient {
     let resource: Resource = session.resource(index)
     let object = Target(index, resource, resource.isNamespaced ? namespace : "", name)
     if !name.isEmpty { return try get(object) }
-    let items: [Value] = try demand(object.request(.list)).listed.map(\.tree)
+    let items: [Value] = try requireSuccess(object.request(.list)).listed.map(\.tree)
     return ["apiVersion": .string(version), "kind": .string(kind + "List"), "items": .array(items)]
   }
 }

@@ -9,7 +9,7 @@ enum Readiness: Sendable {
   var isSettled: Bool { if case .inProgress = self { false } else { true } }
 
   /// The status as it appears in Helm's error, or nil if the object is ready.
-  var complaint: String? {
+  var errorDetail: String? {
     switch self {
     case .current: nil
     case .inProgress(let message): "status: InProgress, message: " + message

@@ -5,8 +5,8 @@ import Tree
 /// The certificates, kubeconfig files and static pod manifests that `init` and `join` write on a
 /// control plane node.
 struct ControlPlaneFiles {
-  static let home: String = "/etc/kubernetes/"
-  static let folder: String = home + "manifests"
+  static let configFolder: String = "/etc/kubernetes/"
+  static let manifestFolder: String = configFolder + "manifests"
   private static let sections: [String: String] = [
     "kube-apiserver": "apiServer", "kube-controller-manager": "controllerManager",
     "kube-scheduler": "scheduler",
@@ -39,12 +39,12 @@ struct ControlPlaneFiles {
   /// - Parameter isFirst: False on a joining node, which already has the shared files and gets no
   ///   super-admin.conf.
   func writeCredentials(isFirst: Bool, _ system: inout System) throws(Halt) {
-    system.makeFolders(Self.home + "pki/etcd")
-    system.print("[certs] Using certificateDir folder \"\(Self.home)pki\"")
+    system.makeFolders(Self.configFolder + "pki/etcd")
+    system.print("[certs] Using certificateDir folder \"\(Self.configFolder)pki\"")
     /// Writes a set of files, unless the first already exists. Returns true if it wrote them.
     func write(_ names: [String]) throws(Halt) -> Bool {
-      if system.known(Self.home + names[0])?.isFile == true { return false }
-      for path in names.map({ Self.home + $0 }) {
+      if system.simulatedFile(Self.configFolder + names[0])?.isFile == true { return false }
+      for path in names.map({ Self.configFolder + $0 }) {
         // Simulate the time that generating and signing a key takes.
         try system.sleep(Milliseconds(50))
         let text: String = system.renewedCertificate(inFile: path) ?? ""
@@ -73,13 +73,15 @@ struct ControlPlaneFiles {
       system.print(
         isNew
           ? "[kubeconfig] Writing \"\(item.name)\" kubeconfig file"
-          : "[kubeconfig] Using existing kubeconfig file: \"\(Self.home)\(item.name)\"")
+          : "[kubeconfig] Using existing kubeconfig file: \"\(Self.configFolder)\(item.name)\"")
     }
   }
 
   func writeManifests(_ names: [String], _ system: inout System) {
-    system.makeFolders(Self.folder)
-    if names.count > 1 { system.print("[control-plane] Using manifest folder \"\(Self.folder)\"") }
+    system.makeFolders(Self.manifestFolder)
+    if names.count > 1 {
+      system.print("[control-plane] Using manifest folder \"\(Self.manifestFolder)\"")
+    }
     for name in names {
       system.print("[control-plane] Creating static Pod manifest for \"\(name)\"")
       let extra: [Value] = Self.sections[name].flatMap { cluster[$0]?["extraArgs"]?.array } ?? []
@@ -91,10 +93,10 @@ struct ControlPlaneFiles {
 
   /// - Parameter peers: `NAME=URL` of each member of the cluster to join; none for a new cluster.
   func writeEtcdManifest(peers: [String] = [], _ system: inout System) {
-    system.makeFolders(Self.folder)
+    system.makeFolders(Self.manifestFolder)
     system.print(
       "[etcd] Creating static Pod manifest for "
-        + (peers.isEmpty ? "local etcd in \"\(Self.folder)\"" : "\"etcd\""))
+        + (peers.isEmpty ? "local etcd in \"\(Self.manifestFolder)\"" : "\"etcd\""))
     system.makeFolders("/var/lib/etcd")
     let members: String = (peers + ["\(machine.name)=\(peerURL)"]).joined(separator: ",")
     write(
@@ -120,7 +122,7 @@ struct ControlPlaneFiles {
       container["command"] = .array(([name] + words).map(Value.string))
       pod.set("spec", "containers", to: [container])
     }
-    let path: String = "\(Self.folder)/\(name).yaml"
+    let path: String = "\(Self.manifestFolder)/\(name).yaml"
     system.writeFile(path, versioned(pod))
     _ = system.changeNode(at: path) { $0.mode = 0o600 }
   }

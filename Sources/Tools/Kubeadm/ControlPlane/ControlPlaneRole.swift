@@ -5,7 +5,7 @@ import Tree
 /// The labels and the taint of a control plane node (cmd/kubeadm/app/phases/markcontrolplane).
 enum ControlPlaneRole {
   private static let labels: [String] = [
-    KubeadmUpgrade.role, "node.kubernetes.io/exclude-from-external-load-balancers",
+    KubeadmUpgrade.controlPlaneLabel, "node.kubernetes.io/exclude-from-external-load-balancers",
   ]
 
   static func announce(_ machine: WorldSetup.NodeSetup, _ system: inout System) {
@@ -13,7 +13,7 @@ enum ControlPlaneRole {
       "[mark-control-plane] Marking the node \(machine.name) as control-plane by adding the "
     system.print(start + "labels: [\(labels.joined(separator: " "))]")
     if !machine.taints.isEmpty {
-      system.print(start + "taints [\(KubeadmUpgrade.role):NoSchedule]")
+      system.print(start + "taints [\(KubeadmUpgrade.controlPlaneLabel):NoSchedule]")
     }
   }
 
@@ -24,11 +24,11 @@ enum ControlPlaneRole {
     _ = try system.wait(seconds: 120) { system throws(Halt) in
       guard var node = try system.request(Request(.get, Catalog.nodes, name: name)).record?.tree
       else { return false }
-      if (node["metadata"]?["labels"]?[KubeadmUpgrade.role] != nil) == isControlPlane {
+      if (node["metadata"]?["labels"]?[KubeadmUpgrade.controlPlaneLabel] != nil) == isControlPlane {
         return true
       }
       for label in labels { node.set("metadata", "labels", label, to: isControlPlane ? "" : nil) }
-      let taint: Value = ["effect": "NoSchedule", "key": .string(KubeadmUpgrade.role)]
+      let taint: Value = ["effect": "NoSchedule", "key": .string(KubeadmUpgrade.controlPlaneLabel)]
       let others: [Value] = (node["spec"]?["taints"]?.array ?? []).filter { $0 != taint }
       node.set("spec", "taints", to: .array(others + (isControlPlane ? [taint] : [])))
       var request = Request(.update, Catalog.nodes, name: name)

@@ -8,7 +8,7 @@ import Tree
 /// them (cmd/kubeadm/app/phases/copycerts).
 enum SharedCertificates {
   private static let name: String = "kubeadm-certs"
-  private static let folder: String = ControlPlaneFiles.home + "pki"
+  private static let folder: String = ControlPlaneFiles.configFolder + "pki"
   private static let lifetimeSeconds: Int64 = 7200
   private static let files: [(path: String, owner: String)] = [
     ("ca.crt", "CA"), ("ca.key", "CA"), ("sa.key", "service account"),
@@ -38,7 +38,9 @@ enum SharedCertificates {
 
   /// The error for the first shared file that this machine lacks.
   static func missing(_ system: inout System) -> String? {
-    guard let file = files.first(where: { system.known("\(folder)/\($0.path)")?.isFile != true })
+    guard
+      let file = files.first(where: { system.simulatedFile("\(folder)/\($0.path)")?.isFile != true }
+      )
     else { return nil }
     let path: String = "\(folder)/\(file.path)"
     let category: String = path.hasSuffix(".crt") ? "certificate" : "key"

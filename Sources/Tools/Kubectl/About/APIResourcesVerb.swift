@@ -23,7 +23,7 @@ struct APIResourcesVerb: Verb {
     guard ["", "name", "kind"].contains(flags.string("sort-by")) else {
       throw kubectl.fail("--sort-by accepts only name or kind")
     }
-    if let status = try kubectl.ask("/api?timeout=32s").failure {
+    if let status = try kubectl.getNonResource("/api?timeout=32s").failure {
       if !flags.bool("no-headers"), output != "name" {
         kubectl.write(TableWriter.text([Self.columns(output)]))
       }
@@ -59,7 +59,9 @@ struct APIResourcesVerb: Verb {
 
   /// Fails, after the list, if the server of an aggregated API does not respond.
   private func checkAggregatedAPIs(_ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    guard case .tree(let list) = try kubectl.ask("/apis?timeout=32s").body else { return 0 }
+    guard case .tree(let list) = try kubectl.getNonResource("/apis?timeout=32s").body else {
+      return 0
+    }
     let served =
       kubectl.kinds().map(\.resource.apiVersion) + [Catalog.newEvents.apiVersion]
       + OlderVersion.served
@@ -110,7 +112,7 @@ struct APIResourcesVerb: Verb {
 extension KubectlSession {
   /// Prints the warning that client-go logs when API discovery fails.
   fileprivate mutating func warnOfDiscovery(_ status: Status) {
-    let reason = "couldn't get current server API group list: \(status.words)"
+    let reason = "couldn't get current server API group list: \(status.errorText)"
     warn(
       "E\(logStamp())       1 memcache.go:265] \"Unhandled Error\" err=\(goQuoted(reason))")
   }
@@ -124,9 +126,9 @@ struct APIVersionsVerb: Verb {
     if !flags.positional.isEmpty {
       throw usageError("unexpected arguments: [\(flags.positional.joined(separator: " "))]")
     }
-    if let status = try kubectl.ask("/api?timeout=32s").failure {
+    if let status = try kubectl.getNonResource("/api?timeout=32s").failure {
       kubectl.warnOfDiscovery(status)
-      throw kubectl.fail("couldn't get available api versions from server: \(status.words)")
+      throw kubectl.fail("couldn't get available api versions from server: \(status.errorText)")
     }
     var versions = OlderVersion.served
     for resource in kubectl.kinds().map(\.resource).filter({ !$0.kind.isEmpty }) + [

@@ -17,7 +17,7 @@ struct WhoAmIVerb: Verb {
     }
     var apiRequest = Request(.create, kind)
     apiRequest.body = .tree(["apiVersion": "authentication.k8s.io/v1", "kind": "SelfSubjectReview"])
-    let tree = try kubectl.demand(apiRequest).tree ?? .null
+    let tree = try kubectl.requireSuccess(apiRequest).tree ?? .null
     guard format.isStandard else {
       try kubectl.printObject(tree, format, flags)
       return 0
@@ -56,7 +56,7 @@ struct CanIVerb: Verb {
     }
     var apiRequest = Request(.create, kind)
     apiRequest.body = .tree(review)
-    let response = try kubectl.demand(apiRequest)
+    let response = try kubectl.requireSuccess(apiRequest)
     let result =
       response.record?.tree ?? { if case .tree(let tree) = response.body { tree } else { .null } }()
     let isAllowed = result.bool("status", "allowed")
@@ -87,7 +87,7 @@ struct CanIVerb: Verb {
       "apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectRulesReview",
       "spec": ["namespace": .string(kubectl.namespace)],
     ])
-    guard let status = try kubectl.demand(apiRequest).tree?["status"] else { return 0 }
+    guard let status = try kubectl.requireSuccess(apiRequest).tree?["status"] else { return 0 }
     let rules = status.items("resourceRules") + status.items("nonResourceRules")
     let headers = ["Resources", "Non-Resource URLs", "Resource Names", "Verbs"]
     let lines = PolicyLine.lines(of: rules).map(\.cells)

@@ -49,7 +49,7 @@ struct ClusterDumpVerb: Verb {
     _ resourceName: String, in namespace: String, _ kubectl: inout KubectlSession
   ) throws(Halt) -> (text: String, records: [any Record]) {
     let kind = try kubectl.kind(named: resourceName)
-    let response = try kubectl.demand(Request(.list, kind, namespace: namespace))
+    let response = try kubectl.requireSuccess(Request(.list, kind, namespace: namespace))
     let text =
       APIDocument.text(response, kubectl.kinds(), release: kubectl.release, indent: 4) + "\n"
     guard case .list(let list) = response.body else { return (text, []) }

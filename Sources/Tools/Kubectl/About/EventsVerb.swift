@@ -19,7 +19,7 @@ struct EventsVerb: Verb {
     }
     var list = try request(flags, &kubectl)
     let format = try kubectl.outputFormat(flags)
-    let response = try kubectl.demand(list)
+    let response = try kubectl.requireSuccess(list)
     guard case .list(let found) = response.body else { return 1 }
     func matchesTypes(_ tree: Value) -> Bool {
       types.isEmpty || types.contains { $0.lowercased() == tree.text("type").lowercased() }
@@ -43,7 +43,7 @@ struct EventsVerb: Verb {
     guard flags.bool("watch") else { return 0 }
     list.verb = .watch
     list.resourceVersion = found.resourceVersion
-    guard case .watching(let watch) = try kubectl.demand(list).body else { return 0 }
+    guard case .watching(let watch) = try kubectl.requireSuccess(list).body else { return 0 }
     while let change = try kubectl.system.nextEvent(watch, for: .changes) {
       guard change.type != .deleted, matchesTypes(change.record.tree) else { continue }
       if format.isStandard {

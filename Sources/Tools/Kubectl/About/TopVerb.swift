@@ -40,7 +40,9 @@ struct TopVerb: Verb {
         "only one of NAME or \(isForNodes ? "--selector" : "selector") can be provided")
     }
     // Discovery comes first and shows whether the server can be reached.
-    if let status = try kubectl.ask("/api?timeout=32s").failure { throw kubectl.fail(status) }
+    if let status = try kubectl.getNonResource("/api?timeout=32s").failure {
+      throw kubectl.fail(status)
+    }
     let group = isForNodes ? "nodes.metrics.k8s.io" : "pods.metrics.k8s.io"
     guard let kind = kubectl.lookUpKind(group) else {
       let reason = Reason(
@@ -69,7 +71,7 @@ struct TopVerb: Verb {
         request.fieldSelector = flags.string("field-selector")
       }
     }
-    let response = try kubectl.demand(request)
+    let response = try kubectl.requireSuccess(request)
     if case .list(let list) = response.body { return list.records }
     return response.record.map { [$0] } ?? []
   }

@@ -21,7 +21,7 @@ struct VersionVerb: Verb {
     var problem: Status?
     var server = ""
     if asksServer {
-      let response = try kubectl.ask("/version")
+      let response = try kubectl.getNonResource("/version")
       problem = response.failure
       server = response.tree?["gitVersion"]?.string ?? ""
     }

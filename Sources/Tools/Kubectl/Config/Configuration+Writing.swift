@@ -90,7 +90,7 @@ extension Configuration {
     let file: String = Self.file(flags, system)
     let text: String = serialized(in: system.kubectlRelease()).yaml()
     let folder: String = FilePath.split(system.absolute(file)).folder
-    if system.known(folder) == .removed { system.makeFolders(folder) }
+    if system.simulatedFile(folder) == .removed { system.makeFolders(folder) }
     if let problem = system.writeFile(file, text) {
       throw .failure("error: open \(file): \(problem.text.lowercased())")
     }

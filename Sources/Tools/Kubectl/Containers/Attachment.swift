@@ -124,7 +124,7 @@ struct Attachment {
   /// Follows the log from now on, for a server, which reads no input.
   private func follow(_ kubectl: inout KubectlSession) throws(Halt) {
     try LogReader(
-      sources: [LogSource(pod: pod, container: container)], choice: LogChoice(follows: true)
+      sources: [LogSource(pod: pod, container: container)], options: LogOptions(follows: true)
     ).run(&kubectl)
   }
 }

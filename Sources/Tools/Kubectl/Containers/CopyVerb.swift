@@ -71,11 +71,11 @@ struct CopyVerb: Verb {
     // The base name of `DIR/.` is `.`, so the contents go straight into the destination.
     let name = String(source.path.split(separator: "/").last ?? ".")
     let status = try kubectl.system.within(container) { system throws(Halt) in
-      let isFolder = system.known(target.path) == .folder
+      let isFolder = system.simulatedFile(target.path) == .folder
       let path = isFolder ? FilePath.absolute(name, in: system.absolute(target.path)) : target.path
       return Tar(system).extract(tree, to: system.absolute(path), &system)
     }
-    if status != 0 { throw .exit(status, ExecVerb.ending(status)) }
+    if status != 0 { throw .exit(status, ExecVerb.exitMessage(status)) }
   }
 
   // MARK: Out of a container
@@ -91,7 +91,7 @@ struct CopyVerb: Verb {
       try Tar(system).create(source.path, &system)
     }
     guard let top = found.tree.first else {
-      throw .exit(found.status, ExecVerb.ending(found.status))
+      throw .exit(found.status, ExecVerb.exitMessage(found.status))
     }
     if top.node.isFile, try kubectl.system.isFolder(target.path) {
       throw kubectl.fail("open \(target.path): is a directory")
@@ -142,7 +142,7 @@ private struct Tar {
   /// `tar -xmf - -C FOLDER`.
   func extract(_ tree: [TarArchive.Entry], to path: String, _ system: inout System) -> Int32 {
     let folder = FilePath.split(path).folder
-    guard system.known(folder) == .folder else {
+    guard system.simulatedFile(folder) == .folder else {
       system.printError(
         isBusybox
           ? "tar: can't change directory to '\(folder)': No such file or directory"

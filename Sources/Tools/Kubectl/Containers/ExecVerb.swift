@@ -14,7 +14,7 @@ struct ExecVerb: Verb {
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     let arguments = flags.positional
-    let target = flags.dash == 0 ? nil : arguments.first
+    let target = flags.dashIndex == 0 ? nil : arguments.first
     var command: [String] = []
     if let after = flags.afterDash {
       command = after
@@ -73,12 +73,14 @@ struct ExecVerb: Verb {
     let line = command.map(shellQuoted).joined(separator: " ")
     kubectl.system.standardInput = flags.bool("stdin") ? kubectl.input : ""
     let status = try kubectl.system.run(line, in: context)
-    if status != 0 { kubectl.warn(Self.ending(status)) }
+    if status != 0 { kubectl.warn(Self.exitMessage(status)) }
     return status
   }
 
   /// The message for a command in a container that exits with an error.
-  static func ending(_ status: Int32) -> String { "command terminated with exit code \(status)" }
+  static func exitMessage(_ status: Int32) -> String {
+    "command terminated with exit code \(status)"
+  }
 
   /// Returns the context for a new process in the selected container. Fails unless it is running.
   func context(

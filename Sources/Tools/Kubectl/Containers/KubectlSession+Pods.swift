@@ -87,7 +87,7 @@ extension KubectlSession {
       subresource == "log" ? .get : .create, Catalog.pods,
       namespace: pod.text("metadata", "namespace"), name: pod.name)
     apiRequest.subresource = subresource
-    _ = try demand(apiRequest)
+    _ = try requireSuccess(apiRequest)
   }
 
   /// Returns the name from `--container` or the default container, and whether the pod has it.

@@ -7,11 +7,11 @@ import Tree
 /// Prints container logs, and follows them for `-f`.
 struct LogReader {
   var sources: [LogSource]
-  let choice: LogChoice
+  let options: LogOptions
 
   func run(_ kubectl: inout KubectlSession) throws(Halt) {
     var sources = self.sources
-    var remainingBytes = choice.limit > 0 ? choice.limit : Int.max
+    var remainingBytes = options.limit > 0 ? options.limit : Int.max
     for index in sources.indices {
       let lines = try lines(sources[index], &kubectl)
       sources[index].shown = lines.count
@@ -19,7 +19,7 @@ struct LogReader {
         print(line, sources[index], &remainingBytes, &kubectl)
       }
     }
-    if choice.follows { try follow(sources, &remainingBytes, &kubectl) }
+    if options.follows { try follow(sources, &remainingBytes, &kubectl) }
   }
 
   /// Polls the logs every second for the first minute, and afterward only when the first pod
@@ -52,7 +52,7 @@ struct LogReader {
       .watch, Catalog.pods, namespace: pod.text("metadata", "namespace"))
     apiRequest.fieldSelector = "metadata.name=" + pod.name
     apiRequest.resourceVersion = pod.text("metadata", "resourceVersion")
-    guard case .watching(let watch) = try kubectl.demand(apiRequest).body else { return }
+    guard case .watching(let watch) = try kubectl.requireSuccess(apiRequest).body else { return }
     _ = try kubectl.system.nextEvent(watch, for: .log)
   }
 
@@ -85,7 +85,7 @@ struct LogReader {
     let isWaiting =
       !(status?.has("state", "running") ?? false)
       && !(status?.has("state", "terminated") ?? false)
-    if choice.isPrevious, !hasEnded {
+    if options.isPrevious, !hasEnded {
       kubectl.system.explain(
         Reason(
           .command, .invalid(.flag("--previous")),
@@ -114,7 +114,7 @@ struct LogReader {
         ))
     }
     // A failed component's log ends with the real error, so only a running one needs the note.
-    let isRunning: Bool = status?["state"]?["running"] != nil && !choice.isPrevious
+    let isRunning: Bool = status?["state"]?["running"] != nil && !options.isPrevious
     let isComponent: Bool =
       source.pod.text("metadata", "namespace") == "kube-system"
       && source.pod.text("metadata", "labels", "tier") == "control-plane"
@@ -125,7 +125,7 @@ struct LogReader {
     // While a container waits to restart, its previous run is still the newest log.
     return kubectl.system.containerLog(
       node: node, pod: source.pod.runtimeUID, container: name,
-      previous: choice.isPrevious && !isWaiting) ?? []
+      previous: options.isPrevious && !isWaiting) ?? []
   }
 
   /// Applies `--since`, `--since-time` and `--tail`.
@@ -133,15 +133,15 @@ struct LogReader {
     .Piece]
   {
     var lines = lines
-    if choice.since.nanoseconds > 0 {
-      let start = kubectl.system.now().microseconds - choice.since.nanoseconds / 1000
+    if options.since.nanoseconds > 0 {
+      let start = kubectl.system.now().microseconds - options.since.nanoseconds / 1000
       lines.removeAll { $0.at.microseconds < start }
     }
-    if let moment = try? Timestamp(parsing: choice.sinceTime) {
+    if let moment = try? Timestamp(parsing: options.sinceTime) {
       let start = moment.microseconds - Instant.epochUnixSeconds * 1_000_000
       lines.removeAll { $0.at.microseconds < start }
     }
-    return choice.tail >= 0 ? lines.suffix(choice.tail) : lines
+    return options.tail >= 0 ? lines.suffix(options.tail) : lines
   }
 
   private func print(
@@ -150,8 +150,8 @@ struct LogReader {
   ) {
     guard remainingBytes > 0 else { return }
     var text = ""
-    if choice.showsSource { text = "[pod/\(source.pod.name)/\(source.container)] " }
-    if choice.showsTime {
+    if options.showsSource { text = "[pod/\(source.pod.name)/\(source.container)] " }
+    if options.showsTime {
       let moment = Timestamp(
         microseconds: Instant.epochUnixSeconds * 1_000_000 + line.at.microseconds)
       text += String(moment.microText.dropLast()) + "000Z "

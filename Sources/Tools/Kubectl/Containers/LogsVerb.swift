@@ -19,7 +19,7 @@ struct LogsVerb: Verb {
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
     try check(flags)
-    var options = LogChoice(flags)
+    var options = LogOptions(flags)
     let pods = try pods(&options, flags, &kubectl)
     try checkOptions(flags)
     let selector = flags.string("selector")
@@ -34,7 +34,7 @@ struct LogsVerb: Verb {
         "you are attempting to follow \(sources.count) log streams, but maximum allowed concurrency is \(flags.int("max-log-requests")), use --max-log-requests to increase the limit"
       )
     }
-    try LogReader(sources: sources, choice: options).run(&kubectl)
+    try LogReader(sources: sources, options: options).run(&kubectl)
     return 0
   }
 
@@ -82,7 +82,7 @@ struct LogsVerb: Verb {
   }
 
   private func pods(
-    _ options: inout LogChoice, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
+    _ options: inout LogOptions, _ flags: ParsedFlags, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Value] {
     let selector = flags.string("selector")
     if !selector.isEmpty {
@@ -97,7 +97,7 @@ struct LogsVerb: Verb {
 }
 
 /// The options that select and format log lines.
-struct LogChoice: Sendable {
+struct LogOptions: Sendable {
   var container = ""
   private(set) var allContainers = false
   private(set) var isPrevious = false

@@ -56,7 +56,7 @@ struct PortForwardVerb: Verb {
     guard parts.count == 2, try kubectl.kind(named: parts[0]) == Catalog.services else {
       return nil
     }
-    return try kubectl.demand(
+    return try kubectl.requireSuccess(
       Request(.get, Catalog.services, namespace: kubectl.namespace, name: parts[1])
     ).tree
   }

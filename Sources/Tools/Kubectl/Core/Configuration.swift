@@ -88,7 +88,8 @@ struct Configuration {
 
   /// The default file is never looked up on the real disk.
   private static func find(_ file: String, _ system: inout System) throws(Halt) -> FileLookup {
-    file == defaultFile(system) && system.known(file) == nil ? .missing("") : try system.find(file)
+    file == defaultFile(system) && system.simulatedFile(file) == nil
+      ? .missing("") : try system.find(file)
   }
 
   /// Fails if the selected context, cluster or user is not in the kubeconfig.

@@ -63,7 +63,7 @@ struct Endpoint: Sendable {
       ? .cluster : .other
   }
 
-  var refusal: Status {
+  var connectionRefused: Status {
     Status(
       0, Status.connectionRefused.reason,
       "The connection to the server \(authority) was refused - did you specify the right host or port?"
@@ -81,7 +81,7 @@ struct Endpoint: Sendable {
       toAPIServer: String(host), port, timeout: isLimited ? timeout : Self.dialTimeout)
     {
     case .failed(let error):
-      if error.hasSuffix("connection refused") { return refusal }
+      if error.hasSuffix("connection refused") { return connectionRefused }
       return isLimited && error.hasSuffix("i/o timeout") ? .deadlineExceeded : Self.failure(error)
     case .otherServer:
       system.report(KubectlLimitations.kubeconfig["server", shownAs: "server: " + authority])

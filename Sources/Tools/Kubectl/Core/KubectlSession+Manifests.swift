@@ -47,10 +47,10 @@ extension KubectlSession {
     for sources: [String], _ flags: ParsedFlags
   ) throws(Halt) -> Problem? {
     guard let source = sources.first, Self.validates(flags),
-      let status = try ask("/openapi/v2?timeout=32s").failure
+      let status = try getNonResource("/openapi/v2?timeout=32s").failure
     else { return nil }
     return .message(
-      "error validating \(goQuoted(source)): error validating data: failed to download openapi: \(status.words); if you choose to ignore these errors, turn validation off with --validate=false"
+      "error validating \(goQuoted(source)): error validating data: failed to download openapi: \(status.errorText); if you choose to ignore these errors, turn validation off with --validate=false"
     )
   }
 
@@ -104,7 +104,7 @@ extension KubectlSession {
     var tree = tree
     func origin(_ field: String) -> Origin? {
       layers.first?.file.map {
-        Origin(field, from: .file($0, line: document?.place(of: field)?.line))
+        Origin(field, from: .file($0, line: document?.position(of: field)?.line))
       }
     }
     let kind = tree["kind"]?.string ?? ""
@@ -140,7 +140,7 @@ extension KubectlSession {
     }
     do throws(DecodingFailure) { _ = try Metadata(tree: tree["metadata"] ?? .emptyObject) } catch {
       let fault: ManifestCheck.Fault? = self.kind(apiVersion: version, kind: kind).flatMap {
-        ManifestCheck(type: kinds()[$0], manifest: tree, minor: release.minor).misfits().first
+        ManifestCheck(type: kinds()[$0], manifest: tree, minor: release.minor).schemaFaults().first
       }
       system.explain(fault.map { $0.reason().from(origin($0.field)) })
       var failure = error

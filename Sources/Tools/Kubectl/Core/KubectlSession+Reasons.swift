@@ -84,7 +84,7 @@ extension KubectlSession {
     let type: any KindType = kinds()[request.kind]
     let misfits: [ManifestCheck.Fault] = ManifestCheck(
       type: type, manifest: body, minor: system.serverRelease().minor
-    ).misfits()
+    ).schemaFaults()
     NewerFeatures.report(
       fields: misfits.map(\.field) + body.items().map { $0.text("path") }, &system)
     if response.failure == nil, request.source?.layers.isEmpty == true {
@@ -103,7 +103,7 @@ extension KubectlSession {
   }
 
   /// Records why the configured server did not respond.
-  mutating func explainSilence() {
+  mutating func explainNoResponse() {
     let actualServer: String = system.initialKubeconfig().server
     if server == actualServer || server.hasSuffix("443") {
       return system.explain(blockedBy: .component(.apiServer))

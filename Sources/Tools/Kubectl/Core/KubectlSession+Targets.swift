@@ -23,7 +23,7 @@ extension KubectlSession {
     if query.labelSelector != nil || query.fieldSelector != nil {
       return try list(query)
     }
-    return try named(query)
+    return try namedTargets(query)
   }
 
   /// Parses and validates the resource arguments and selector flags.
@@ -112,7 +112,7 @@ extension KubectlSession {
   }
 
   /// Returns the query's named objects in command-line order, without fetching them.
-  package mutating func named(_ query: TargetQuery) throws(Halt) -> [Target] {
+  package mutating func namedTargets(_ query: TargetQuery) throws(Halt) -> [Target] {
     var pairs = query.pairs
     for kind in query.kinds { pairs += query.names.map { (kind, $0) } }
     var found: [Target] = []

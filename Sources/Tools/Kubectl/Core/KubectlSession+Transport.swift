@@ -7,7 +7,7 @@ import Tree
 extension KubectlSession {
   /// Returns an error such as `Get "https://…/pods": dial tcp 127.0.0.1:6443: connect: connection
   /// refused`.
-  mutating func unanswered(_ request: Request, _ status: Status) -> String {
+  mutating func transportError(_ request: Request, _ status: Status) -> String {
     let method =
       switch request.verb {
       case .get, .list, .watch: "Get"

@@ -134,10 +134,10 @@ package struct KubectlSession: Sendable {
     } else {
       response = try system.request(request)
     }
-    if response.failure?.isSilence == true { explainSilence() }
+    if response.failure?.isNoResponse == true { explainNoResponse() }
     if var status = response.failure, status.code == 0 {
-      if status.reason == Status.connectionRefused.reason { status = endpoint.refusal }
-      status.transport = unanswered(request, status)
+      if status.reason == Status.connectionRefused.reason { status = endpoint.connectionRefused }
+      status.transport = transportError(request, status)
       response.body = .failure(status)
     }
     explainUnknownFields(of: request, response)

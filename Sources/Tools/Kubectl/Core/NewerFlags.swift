@@ -46,6 +46,6 @@ extension System {
   /// default.
   mutating func kubectlRelease() -> Release {
     if let installed = release(of: "kubectl") { return installed }
-    return worldRelease == .usual ? Release("v1.32.4") ?? .usual : worldRelease
+    return worldRelease == .defaultRelease ? Release("v1.32.4") ?? .defaultRelease : worldRelease
   }
 }

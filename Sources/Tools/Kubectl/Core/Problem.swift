@@ -16,11 +16,11 @@ package enum Problem: Hashable, Sendable {
   }
 
   /// Prefixes the error with `error when VERB "SOURCE"` (`cmdutil.AddSourceToErr`).
-  package func when(_ verb: String, _ source: String) -> Problem {
+  package func addingSource(_ verb: String, _ source: String) -> Problem {
     switch self {
     case .status(var status):
       if ["ConnectionRefused", "Unreachable"].contains(status.reason) {
-        return .message("error when \(verb) \(goQuoted(source)): \(status.words)")
+        return .message("error when \(verb) \(goQuoted(source)): \(status.errorText)")
       }
       status.message = "error when \(verb) \(goQuoted(source)): \(status.message)"
       return .status(status)
@@ -84,14 +84,14 @@ extension KubectlSession {
   package func fail(_ message: String) -> Halt { Problem.message(message).halt }
 
   /// Sends a GET request for a non-resource path, such as `/version`.
-  package mutating func ask(_ path: String) throws(Halt) -> Response {
+  package mutating func getNonResource(_ path: String) throws(Halt) -> Response {
     var apiRequest = Request(.get, Catalog.namespaces)
     apiRequest.path = path
     return try request(apiRequest)
   }
 
   /// Sends a request, and throws if the response is a failure.
-  package mutating func demand(_ apiRequest: Request) throws(Halt) -> Response {
+  package mutating func requireSuccess(_ apiRequest: Request) throws(Halt) -> Response {
     let response = try request(apiRequest)
     if let status = response.failure { throw fail(status) }
     return response

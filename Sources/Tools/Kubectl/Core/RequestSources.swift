@@ -40,8 +40,8 @@ struct RequestSources: Sendable {
     let key = ObjectKey(request.namespace, request.name.isEmpty ? body.name : request.name)
     var found = definitions[.object(kind: request.kind, key)] ?? []
     if found.count > 1 {
-      let sent: Value = LastApplied.bare(LastApplied.value(of: body) ?? body)
-      found.removeAll { LastApplied.bare($0.tree) != sent }
+      let sent: Value = LastApplied.withoutAnnotation(LastApplied.value(of: body) ?? body)
+      found.removeAll { LastApplied.withoutAnnotation($0.tree) != sent }
     }
     source.layers = found.first?.layers ?? []
     if request.kind == Catalog.secrets, source.layers.isEmpty { source.words = operands }

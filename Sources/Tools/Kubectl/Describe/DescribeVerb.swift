@@ -41,7 +41,7 @@ struct DescribeVerb: Verb {
       if index > 0 { kubectl.write("\n\n") }
       kubectl.write(try text(tree, showsEvents: showsEvents, &kubectl))
     }
-    if trees.isEmpty, listing.isWhole {
+    if trees.isEmpty, listing.isComplete {
       kubectl.warn(
         flags.bool("all-namespaces")
           ? "No resources found"

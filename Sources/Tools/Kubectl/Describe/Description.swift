@@ -12,7 +12,7 @@ struct Description {
   /// kubectl's release.
   let release: Release
 
-  init(now: Int64, release: Release = .usual) {
+  init(now: Int64, release: Release = .defaultRelease) {
     self.now = now
     self.release = release
   }

@@ -27,7 +27,7 @@ struct ExplainVerb: Verb {
     if argument.hasPrefix(".") {
       throw kubectl.fail("invalid jsonpath syntax, first node must be field node")
     }
-    if let status = try kubectl.ask("/openapi/v3").failure { throw kubectl.fail(status) }
+    if let status = try kubectl.getNonResource("/openapi/v3").failure { throw kubectl.fail(status) }
     var found = find(argument, &kubectl)
     let version = flags.string("api-version")
     let variant = (found?.kind).flatMap {

@@ -48,7 +48,7 @@ struct GetVerb: Verb {
     if format.isStandard {
       try TablePrinting(flags, format, listing).print(listing, &kubectl)
     } else {
-      try listing.demandSingleFile()
+      try listing.requireReadableFile()
       try printObjects(listing, format, flags, &kubectl)
     }
     if let halt = listing.halt { throw halt }

@@ -19,7 +19,7 @@ struct GetWatch {
     let name = part.request.name
     if part.isNamed {
       // Fail if the object does not exist. Then list and watch it by field selector.
-      _ = try kubectl.demand(part.request)
+      _ = try kubectl.requireSuccess(part.request)
       part.request.verb = .list
       part.request.name = ""
       part.request.fieldSelector = "metadata.name=" + name
@@ -37,7 +37,7 @@ struct GetWatch {
     }
     request.verb = .watch
     request.resourceVersion = list.resourceVersion
-    guard case .watching(let watch) = try kubectl.demand(request).body else { return }
+    guard case .watching(let watch) = try kubectl.requireSuccess(request).body else { return }
     while let event = try kubectl.system.nextEvent(watch, for: .changes) {
       try printer.print(event.record, event.type.rawValue, &kubectl)
       printer.flush(&kubectl)

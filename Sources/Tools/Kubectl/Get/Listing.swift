@@ -27,7 +27,7 @@ struct Listing {
   private let showsManagers: Bool
 
   /// Fails if the only `-f` file yielded errors and no objects. Used for non-table output.
-  func demandSingleFile() throws(Halt) {
+  func requireReadableFile() throws(Halt) {
     if query.files.count == 1, parts.isEmpty, let halt = Problem.halt(readProblems) { throw halt }
   }
 
@@ -38,7 +38,7 @@ struct Listing {
   }
 
   /// True when everything requested was read and fetched without error.
-  var isWhole: Bool { problems.isEmpty && readProblems.isEmpty }
+  var isComplete: Bool { problems.isEmpty && readProblems.isEmpty }
 
   /// True if exactly one object was requested by name, so it is printed by itself, not in a List.
   var isSingle: Bool { parts.count == 1 && parts[0].isNamed }
@@ -64,7 +64,7 @@ struct Listing {
         add(object.kind, object.resource, object.namespace, object.name)
       }
     } else if query.isNamed {
-      for target in try kubectl.named(query) {
+      for target in try kubectl.namedTargets(query) {
         add(target.kind, target.resource, target.namespace, target.name)
       }
     } else {

@@ -54,7 +54,7 @@ struct TablePrinting {
       kubectl.write(TableWriter.text(lines))
       hasWritten = true
     }
-    if !hasWritten, !ignoresNotFound, listing.isWhole {
+    if !hasWritten, !ignoresNotFound, listing.isComplete {
       let isNamespaced = !showsNamespace && listing.parts.allSatisfy { $0.resource.isNamespaced }
       if isNamespaced, let part = listing.parts.first { kubectl.explainEmptyList(of: part.kind) }
       kubectl.warn(

@@ -178,7 +178,7 @@ struct Kustomization {
   ) throws(Halt) -> [KustomizedObject] {
     do throws(ManifestError) {
       return try system.manifest(yamlFile: text).documents.map { document in
-        var object = KustomizedObject(document.valueOfKustomize)
+        var object = KustomizedObject(document.kustomizeValue)
         object.attribute(to: path ?? location, text, as: .definition)
         return object
       }

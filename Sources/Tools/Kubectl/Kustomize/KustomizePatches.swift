@@ -35,7 +35,7 @@ struct KustomizePatches {
       entry.has("path") ? "[path: \(goQuoted(entry.text("path")))]" : "[patch: \(goQuoted(text))]"
     let documents: [Value]
     do throws(ManifestError) {
-      documents = try Manifest(yamlFile: text).documents.map(\.valueOfKustomize)
+      documents = try Manifest(yamlFile: text).documents.map(\.kustomizeValue)
     } catch {
       throw .failure(
         "trouble configuring builtin PatchTransformer with config: `\n\(entry.yaml())`: unable to parse SM or JSON patch from \(source)"

@@ -54,7 +54,7 @@ struct KustomizedObject {
   var isNamespaced: Bool { resource?.isNamespaced ?? true }
 
   /// The field path of its pod spec, or nil if the kind has none.
-  var podSpec: [String]? { resource.flatMap(PodTemplatePlace.spec) }
+  var podSpec: [String]? { resource.flatMap(PodSpecLocation.spec) }
 
   /// kustomize's default output order, which puts dependencies first.
   static func precedes(_ left: KustomizedObject, _ right: KustomizedObject) -> Bool {

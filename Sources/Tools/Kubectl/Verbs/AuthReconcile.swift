@@ -71,8 +71,8 @@ struct AuthReconcile: Verb {
       live?.text("metadata", "annotations", "rbac.authorization.kubernetes.io/autoupdate")
       == "false"
     if tree != live, !isProtected, flags.dryRun == .none {
-      if isReplaced { _ = try kubectl.demand(object.target.request(.delete)) }
-      _ = try kubectl.demand(
+      if isReplaced { _ = try kubectl.requireSuccess(object.target.request(.delete)) }
+      _ = try kubectl.requireSuccess(
         try kubectl.write(
           live == nil ? .create : .update, object.kind, object.namespace,
           live == nil ? "" : object.name, tree, flags))

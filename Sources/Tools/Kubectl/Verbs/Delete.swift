@@ -5,7 +5,7 @@ import Tree
 
 extension KubectlSession {
   /// Returns the ` from NAME namespace` suffix that newer releases print after `deleted`.
-  func deletionPlace(of target: Target) -> String {
+  func deletionSuffix(of target: Target) -> String {
     release.has(.deletedFromNamespace) && target.resource.isNamespaced
       ? " from \(target.namespace) namespace" : ""
   }
@@ -107,7 +107,7 @@ struct Delete: Verb {
 
   private func problem(_ status: Status, _ target: Target) -> Problem {
     let problem = Problem.status(status)
-    return target.source.isEmpty ? problem : problem.when("deleting", target.source)
+    return target.source.isEmpty ? problem : problem.addingSource("deleting", target.source)
   }
 
   private func report(
@@ -117,7 +117,7 @@ struct Delete: Verb {
     if isName { return kubectl.print(target.qualifiedName) }
     let operation = options.gracePeriod == 0 ? "force deleted" : "deleted"
     kubectl.print(
-      "\(target.quotedName) \(operation)\(kubectl.deletionPlace(of: target))\(dryRun.suffix)")
+      "\(target.quotedName) \(operation)\(kubectl.deletionSuffix(of: target))\(dryRun.suffix)")
   }
 
   private func wait(

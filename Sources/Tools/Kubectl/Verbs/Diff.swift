@@ -66,7 +66,7 @@ struct Diff: Verb {
       let change: ApplyPatch
       do throws(ApplyPatchError) {
         change = try ApplyPatch(
-          live, LastApplied.bare(object.tree), kubectl.kinds()[object.kind])
+          live, LastApplied.withoutAnnotation(object.tree), kubectl.kinds()[object.kind])
       } catch { throw kubectl.fail(error.text) }
       apiRequest = object.target.request(.patch)
       apiRequest.patchType = change.type
@@ -75,7 +75,7 @@ struct Diff: Verb {
       apiRequest = try kubectl.write(.create, object.kind, object.namespace, "", object.tree, flags)
     }
     apiRequest.isDryRun = true
-    return try kubectl.demand(apiRequest).tree ?? object.tree
+    return try kubectl.requireSuccess(apiRequest).tree ?? object.tree
   }
 
   /// One side of the diff. A Secret's values are masked, and marked with `side` where the other side's differ.

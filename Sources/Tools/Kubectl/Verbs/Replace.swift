@@ -53,7 +53,7 @@ struct Replace: Verb {
     apiRequest.subresource = flags.string("subresource")
     let response = try kubectl.request(apiRequest)
     if let status = response.failure {
-      return Problem.status(status).when("replacing", object.source)
+      return Problem.status(status).addingSource("replacing", object.source)
     }
     try kubectl.report(response.tree ?? tree, "replaced", flags)
     return nil
@@ -72,12 +72,12 @@ struct Replace: Verb {
       let response = try kubectl.request(options.request(object.target))
       if let status = response.failure {
         if status.code == 404 { continue }
-        throw Problem.status(status).when("deleting", object.source).halt
+        throw Problem.status(status).addingSource("deleting", object.source).halt
       }
       kubectl.print(
         flags.string("output") == "name"
           ? object.target.qualifiedName
-          : "\(object.target.quotedName) deleted\(kubectl.deletionPlace(of: object.target))")
+          : "\(object.target.quotedName) deleted\(kubectl.deletionSuffix(of: object.target))")
       terminating.append((object.target, response.record?.uid ?? ""))
     }
     let deadline = kubectl.deadline(options.timeout)

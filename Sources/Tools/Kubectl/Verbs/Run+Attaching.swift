@@ -55,7 +55,7 @@ extension Run {
     if let status = response.failure {
       if status.code != 404 { throw kubectl.fail(status) }
     } else if !flags.bool("quiet") {
-      kubectl.print("\(target.quotedName) deleted\(kubectl.deletionPlace(of: target))")
+      kubectl.print("\(target.quotedName) deleted\(kubectl.deletionSuffix(of: target))")
     }
   }
 
@@ -75,7 +75,7 @@ extension Run {
         "warning: couldn't attach to pod/\(pod.name), falling back to streaming logs: \(problem)")
     }
     try LogReader(
-      sources: [LogSource(pod: pod, container: container)], choice: LogChoice(follows: false)
+      sources: [LogSource(pod: pod, container: container)], options: LogOptions(follows: false)
     ).run(&kubectl)
   }
 

@@ -73,7 +73,7 @@ struct ScaleVerb: Verb {
 
   private func message(_ problem: Problem) -> String {
     switch problem {
-    case .status(let status): status.words
+    case .status(let status): status.errorText
     case .message(let text): text
     }
   }
@@ -87,12 +87,12 @@ struct ScaleVerb: Verb {
       target, ["spec": ["replicas": .int(Int64(replicas))]], .merge, flags)
     apiRequest.subresource = "scale"
     guard current >= 0 || !version.isEmpty else {
-      _ = try kubectl.demand(apiRequest)
+      _ = try kubectl.requireSuccess(apiRequest)
       return
     }
     var get = target.request(.get)
     get.subresource = "scale"
-    guard var scale = try kubectl.demand(get).tree else { return }
+    guard var scale = try kubectl.requireSuccess(get).tree else { return }
     let found = scale["spec"]?["replicas"]?.int ?? 0
     if current >= 0, found != Int64(current) {
       throw kubectl.fail("Expected replicas to be \(current), was \(found)")
@@ -105,7 +105,7 @@ struct ScaleVerb: Verb {
     apiRequest = try kubectl.write(
       .update, target.kind, target.namespace, target.name, scale, flags)
     apiRequest.subresource = "scale"
-    _ = try kubectl.demand(apiRequest)
+    _ = try kubectl.requireSuccess(apiRequest)
   }
 
   /// Waits until the controller has observed the desired replicas and that many exist.

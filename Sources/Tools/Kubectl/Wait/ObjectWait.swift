@@ -4,7 +4,7 @@ import Tree
 
 /// Waits until one object meets a condition, with a list followed by a watch.
 package struct ObjectWait: Sendable {
-  package enum End: Sendable {
+  package enum Outcome: Sendable {
     case met(Value)
     /// The object did not exist to begin with, which satisfies a wait for deletion.
     case gone
@@ -13,16 +13,16 @@ package struct ObjectWait: Sendable {
 
   let target: Target
   let condition: WaitCondition
-  let time: GoDuration
+  let timeout: GoDuration
 
   init(target: Target, condition: WaitCondition, time: GoDuration) {
     self.target = target
     self.condition = condition
-    self.time = time
+    self.timeout = time
   }
 
-  package func run(_ kubectl: inout KubectlSession) throws(Halt) -> End {
-    let deadline = kubectl.system.now() + time.waitingTime
+  package func run(_ kubectl: inout KubectlSession) throws(Halt) -> Outcome {
+    let deadline = kubectl.system.now() + timeout.waitingTime
     var list = Request(.list, target.kind, namespace: target.namespace)
     list.fieldSelector = "metadata.name=" + target.name
     let response = try kubectl.request(list)
@@ -39,7 +39,7 @@ package struct ObjectWait: Sendable {
       default: return .problem(.status(.notFound(target.resource, target.name)))
       }
     }
-    if time.nanoseconds == 0 { return timedOut() }
+    if timeout.nanoseconds == 0 { return timedOut() }
     list.verb = .watch
     list.resourceVersion = found.resourceVersion
     let watchResponse = try kubectl.request(list)
@@ -62,7 +62,7 @@ package struct ObjectWait: Sendable {
 
   private func isMet(_ tree: Value) throws(Halt) -> Bool { try condition.holds(for: tree) }
 
-  private func timedOut() -> End {
+  private func timedOut() -> Outcome {
     if case .create = condition { return .problem(.message("timed out waiting for the condition")) }
     return .problem(
       .message(

@@ -27,6 +27,6 @@ extension KubectlSession {
     let recorded = ChangeCause.recorded(tree, flags, verb)
     if recorded == tree { return }
     let change = MergePatch.difference(from: tree, to: recorded)
-    _ = try demand(try patch(target, change, .merge, flags))
+    _ = try requireSuccess(try patch(target, change, .merge, flags))
   }
 }

@@ -67,7 +67,7 @@ extension KubectlSession {
   }
 
   /// Returns the targets of `label` or `annotate`: live objects, or the manifests with `--local`.
-  mutating func labellable(
+  mutating func metadataTargets(
     _ arguments: [String], _ flags: ParsedFlags
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
     if flags.bool("local") { return (try targets(arguments, flags), []) }
@@ -77,7 +77,7 @@ extension KubectlSession {
   }
 
   /// Prints the notice for a selector that matches nothing, which is not an error.
-  mutating func warnOfNothing() { warn("No resources found in \(namespace) namespace.") }
+  mutating func warnNoResources() { warn("No resources found in \(namespace) namespace.") }
 
   /// True when the line names one object, instead of selecting one or more (`IntoSingleItemImplied`).
   func isSingle(_ targets: [Target], _ arguments: [String], _ flags: ParsedFlags) -> Bool {
@@ -86,7 +86,7 @@ extension KubectlSession {
   }
 
   /// Returns the targets of a `set` command: live objects, or the manifests with `--local`.
-  mutating func settable(
+  mutating func setTargets(
     _ arguments: [String], _ flags: ParsedFlags
   ) throws(Halt) -> (targets: [Target], problems: [Problem]) {
     if arguments.isEmpty, !flags.hasFiles { throw fail(TargetQuery.missing) }

@@ -15,7 +15,7 @@ extension KubectlSession {
     var apiRequest = Request(.watch, target.kind, namespace: target.namespace)
     apiRequest.fieldSelector = "metadata.name=" + target.name
     apiRequest.resourceVersion = version
-    let response = try demand(apiRequest)
+    let response = try requireSuccess(apiRequest)
     guard case .watching(let id) = response.body else { throw fail("the watch was not opened") }
     return id
   }

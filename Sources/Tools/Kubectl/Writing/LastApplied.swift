@@ -6,7 +6,7 @@ package enum LastApplied {
   package static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
 
   /// Returns the object without the annotation.
-  package static func bare(_ tree: Value) -> Value {
+  package static func withoutAnnotation(_ tree: Value) -> Value {
     var bare = tree
     var annotations = tree["metadata"]?["annotations"]?.object ?? Fields()
     annotations[annotation] = nil
@@ -16,7 +16,7 @@ package enum LastApplied {
 
   /// Returns the object with its own JSON in the annotation (`util.GetModifiedConfiguration`).
   package static func annotated(_ tree: Value) -> Value {
-    var bare = bare(tree)
+    var bare = withoutAnnotation(tree)
     bare.set("metadata", "annotations", annotation, to: .string(bare.json() + "\n"))
     return bare
   }

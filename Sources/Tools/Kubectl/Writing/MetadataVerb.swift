@@ -39,7 +39,7 @@ extension MetadataVerb {
         "can only use local files by -f pod.yaml or --filename=pod.json when --local=true is set")
     }
     _ = try kubectl.dryRun(flags)
-    var (targets, problems) = try kubectl.labellable(arguments.objects, flags)
+    var (targets, problems) = try kubectl.metadataTargets(arguments.objects, flags)
     let isAlone = kubectl.isSingle(targets, arguments.objects, flags)
     if !isAlone, flags.isSet("resource-version") {
       throw kubectl.fail("--resource-version may only be used with a single resource")

@@ -27,15 +27,15 @@ extension Builtin {
   var isProcess: Bool { Self.processes.contains(self) }
 }
 
-extension Interpretation {
+extension ShellInterpreter {
   /// Runs a builtin. An error becomes its exit code, unless the error must end the shell.
   mutating func run(
     _ builtin: Builtin, _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
-    let nesting = balance(system)
+    let nesting = nestingState(system)
     system.session.status = builtin == .exit || builtin == .return ? system.session.status : 0
     do throws(Halt) {
-      try system.screenOptions(arguments, of: builtin.rawValue)
+      try system.rejectUnsimulatedOption(arguments, of: builtin.rawValue)
       return try perform(builtin, arguments, frame, &system)
     } catch {
       guard case .exit(let status, let message) = error, !Self.isSpecial(builtin),
@@ -66,20 +66,20 @@ extension Interpretation {
         break
       }
       guard let mask = UInt16(word, radix: 8) else {
-        throw .exit(2, "\(place): umask: Illegal number: \(word)")
+        throw .exit(2, "\(errorPrefix): umask: Illegal number: \(word)")
       }
       system.session.umask = mask & 0o777
     case .false: system.session.status = 1
-    case .break: return loops == 0 ? .next : .leaveLoop(min(loops, count(arguments)))
-    case .continue: return loops == 0 ? .next : .nextRound(min(loops, count(arguments)))
+    case .break: return loopDepth == 0 ? .next : .breakLoop(min(loopDepth, count(arguments)))
+    case .continue: return loopDepth == 0 ? .next : .continueLoop(min(loopDepth, count(arguments)))
     case .return, .exit:
       if let text = arguments.first {
         guard let number = Int32(text), number >= 0 else {
-          throw .exit(2, "\(place): \(builtin.rawValue): Illegal number: \(text)")
+          throw .exit(2, "\(errorPrefix): \(builtin.rawValue): Illegal number: \(text)")
         }
         system.session.status = number & 255
       }
-      return builtin == .exit ? .exit : .leaveFunction
+      return builtin == .exit ? .exit : .returnFromFunction
     case .sh, .ash, .bash, .dash: return try runShell(builtin, arguments, frame, &system)
     case .eval: return try runScript(arguments.joined(separator: " "), frame, &system)
     case .dot, .source: return try runFile(arguments, frame, &system)
@@ -89,7 +89,7 @@ extension Interpretation {
       return .exit
     case .command, .type, .which: return try find(builtin, arguments, frame, &system)
     case .env: return try runEnv(arguments, frame, &system)
-    case .timeout: try runLimited(arguments, frame, &system)
+    case .timeout: try runTimeout(arguments, frame, &system)
     case .time: return try runTimed(arguments, frame, &system)
     case .nice, .nohup, .setsid, .stdbuf: return try runPrefixed(arguments, frame, &system)
     case .sudo: return try runAsRoot(arguments, frame, &system)
@@ -113,7 +113,7 @@ extension Interpretation {
     case .shift:
       let count = count(arguments)
       guard count <= system.session.arguments.count else {
-        throw .exit(2, "\(place): shift: can't shift that many")
+        throw .exit(2, "\(errorPrefix): shift: can't shift that many")
       }
       system.session.arguments.removeFirst(count)
     case .read: try read(arguments, &system)

@@ -1,6 +1,6 @@
 import Cluster
 
-extension Interpretation {
+extension ShellInterpreter {
   /// Runs `type`, `which` or `command -v`, which look up names, or `command NAME`, which runs one.
   mutating func find(
     _ builtin: Builtin, _ arguments: [String], _ frame: Frame, _ system: inout System
@@ -28,9 +28,11 @@ extension Interpretation {
       // On a machine, a simulated program has no file unless a node's package installed it.
       let hasNoFile: Bool =
         isSimulated && !isInContainer(system)
-        && system.packagedPath(of: FilePath.plain(name)) == nil
+        && system.packagedPath(of: FilePath.programName(name)) == nil
       var file: String?
-      if !hasNoFile, let found = system.executable(name), system.known(found)?.isFile == true {
+      if !hasNoFile, let found = system.executable(name),
+        system.simulatedFile(found)?.isFile == true
+      {
         file = found
       }
       let isProgram = isSimulated && !isLost || file != nil

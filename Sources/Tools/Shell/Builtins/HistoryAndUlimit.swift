@@ -1,11 +1,11 @@
 import Cluster
 
 // Builtins that report on the shell itself.
-extension Interpretation {
+extension ShellInterpreter {
   /// The lines that were typed in this shell, numbered as bash and BusyBox's ash number them.
   func showHistory(_ arguments: [String], _ system: inout System) throws(Halt) {
     let isBusybox = system.imageBase.isBusybox
-    let lines: [String] = typed.isEmpty ? system.context.history : typed
+    let lines: [String] = typedLines.isEmpty ? system.context.history : typedLines
     guard let count = Int(arguments.first ?? String(lines.count)), count >= 0 else {
       throw system.unsimulated("history \(arguments[0]) in a list or a script")
     }

@@ -1,7 +1,7 @@
 import Cluster
 
 // Job control: `&`, `jobs`, `fg`, `bg`, `wait` and `kill`.
-extension Interpretation {
+extension ShellInterpreter {
   mutating func startJob(_ line: String, _ system: inout System) throws(Halt) {
     let pid = try system.spawn(line)
     let number = (system.session.jobs.map(\.number).max() ?? 0) + 1
@@ -20,7 +20,7 @@ extension Interpretation {
   mutating func reportJobs(_ system: inout System) {
     guard system.isAtPrompt else { return }
     for job in system.session.jobs {
-      guard let end = system.pastEnd(of: job.pid) else { continue }
+      guard let end = system.exitResult(of: job.pid) else { continue }
       finish(job, end, &system)
       let state =
         switch end.status {
@@ -84,7 +84,7 @@ extension Interpretation {
   ) throws(Halt) {
     guard let job = job(arguments.first, system) else {
       let word = arguments.first ?? "current"
-      throw .exit(1, "\(place): \(builtin.rawValue): \(word): no such job")
+      throw .exit(1, "\(errorPrefix): \(builtin.rawValue): \(word): no such job")
     }
     if system.processTable().contains(where: { $0.isStopped && $0.target.program == job.pid }) {
       _ = try system.signal(job.pid, "CONT")
@@ -101,7 +101,7 @@ extension Interpretation {
     system.session.status = 0
     if arguments.isEmpty {
       for job in system.session.jobs {
-        let past = system.pastEnd(of: job.pid)
+        let past = system.exitResult(of: job.pid)
         guard let end = past == nil ? try system.end(of: job.pid) : past else {
           system.session.status = 143
           return
@@ -138,20 +138,22 @@ extension Interpretation {
         name = Self.signalName(next) ?? next
       } else if word.hasPrefix("-"), word.count > 1, targets.isEmpty {
         guard let signal = Self.signalName(String(word.dropFirst())) else {
-          throw .exit(1, "\(place): kill: invalid signal number or name: \(word.dropFirst())")
+          throw .exit(1, "\(errorPrefix): kill: invalid signal number or name: \(word.dropFirst())")
         }
         name = signal
       } else {
         targets.append(word)
       }
     }
-    guard !targets.isEmpty else { throw .exit(2, "\(place): kill: usage: kill [-signal] pid…") }
+    guard !targets.isEmpty else {
+      throw .exit(2, "\(errorPrefix): kill: usage: kill [-signal] pid…")
+    }
     for target in targets {
       let number = Int(target)
       let succeeded: Bool
       if let number, let entry = system.processTable().first(where: { $0.number == number }) {
         guard entry.user == system.fileUser.user || system.has(.kill) else {
-          throw .exit(1, "\(place): kill: Operation not permitted")
+          throw .exit(1, "\(errorPrefix): kill: Operation not permitted")
         }
         // `kill -0`, whose signal name is EXIT, only tests whether the process exists.
         succeeded = name == "EXIT" ? true : try system.signal(number: number, name)
@@ -161,7 +163,7 @@ extension Interpretation {
         succeeded = false
       }
       guard succeeded else {
-        system.printError("\(place): kill: No such process")
+        system.printError("\(errorPrefix): kill: No such process")
         system.session.status = 1
         continue
       }

@@ -2,7 +2,7 @@ import Cluster
 import Files
 
 // Commands that run the command in their arguments: `nohup`, `busybox`, `sudo` and others.
-extension Interpretation {
+extension ShellInterpreter {
   /// Runs the command after `nohup`, `nice -n 5`, `setsid` or `stdbuf -oL`. The prefix itself has
   /// no effect on the simulation.
   mutating func runPrefixed(

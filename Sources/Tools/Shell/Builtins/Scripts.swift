@@ -5,7 +5,7 @@ import Resources
 import Simulation
 
 // Builtins that run scripts or other commands.
-extension Interpretation {
+extension ShellInterpreter {
   /// Runs `sh -c SCRIPT`, `sh FILE`, or `sh` with a script on standard input.
   mutating func runShell(
     _ program: Builtin, _ arguments: [String], _ frame: Frame, _ system: inout System
@@ -70,14 +70,14 @@ extension Interpretation {
     system.session.name = rest.popFirst() ?? (program == .bash ? program.rawValue : "sh")
     system.session.arguments = Array(rest)
     // If this shell is the only command of the process, the process keeps the shell's traps.
-    let isWholeProgram = path.count <= 3 && calls == 1 && system.depth == 0
+    let isWholeProgram = path.count <= 3 && callDepth == 1 && system.depth == 0
     var inner = Frame(system, frame.input, session: true)
     inner.session = frame.outerSession?.wrappedValue ?? parentSession
     inner.outputSink = frame.outputSink
     inner.errorSink = frame.errorSink
     path.append(.frame(inner))
     defer { path.removeLast() }
-    let nesting = balance(system)
+    let nesting = nestingState(system)
     do throws(Halt) {
       if isInteractiveShell {
         try runInteractive(as: program, &system)
@@ -103,13 +103,13 @@ extension Interpretation {
     // Typed lines are not in the syntax tree, so a checkpoint's path cannot lead to them.
     system.depth += 1
     defer { system.depth -= 1 }
-    system.conversations += 1
+    system.interactiveShellDepth += 1
     var nested: NestedLoop? = system.enterNestedLoop()
     if let saved = nested?.state as? Iteration { self = saved.shell }
     while let text = try system.readLine(prompt: Prompt.text(&system, shell: program)) {
-      let nesting = balance(system)
+      let nesting = nestingState(system)
       let frame = Frame(system, input)
-      if !text.withoutBlanks.isEmpty { typed.append(text) }
+      if !text.withoutBlanks.isEmpty { typedLines.append(text) }
       do throws(Halt) {
         if try runScript(text, &system) == .exit { break }
       } catch {
@@ -125,7 +125,7 @@ extension Interpretation {
       }
       system.save(Iteration(shell: self), in: &nested)
     }
-    system.conversations -= 1
+    system.interactiveShellDepth -= 1
   }
 
   private mutating func leaveShell(
@@ -153,13 +153,13 @@ extension Interpretation {
     _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) -> Flow {
     guard let name = arguments.first else {
-      throw .exit(2, "\(place): .: filename argument required")
+      throw .exit(2, "\(errorPrefix): .: filename argument required")
     }
     guard case .text(let text) = try system.find(name) else {
-      throw .exit(2, "\(place): .: cannot open \(name): No such file")
+      throw .exit(2, "\(errorPrefix): .: cannot open \(name): No such file")
     }
     let flow = try runScript(text, frame, &system)
-    return flow == .leaveFunction ? .next : flow
+    return flow == .returnFromFunction ? .next : flow
   }
 
   /// `env NAME=VALUE… COMMAND`, or the list of variables.
@@ -205,7 +205,7 @@ extension Interpretation {
   }
 
   /// Runs `timeout DURATION COMMAND`. On a timeout, GNU's exits with 124 and BusyBox's with 143.
-  mutating func runLimited(
+  mutating func runTimeout(
     _ arguments: [String], _ frame: Frame, _ system: inout System
   ) throws(Halt) {
     var rest = arguments[...]
@@ -217,7 +217,7 @@ extension Interpretation {
       system.printError("Usage: timeout [OPTION] DURATION COMMAND [ARG]...")
       return system.session.status = 125
     }
-    let nesting = balance(system)
+    let nesting = nestingState(system)
     // A duration of zero means no limit.
     let isInTime = try system.limit(to: Milliseconds(time == 0 ? 1 << 40 : min(time, 1 << 40))) {
       system throws(Halt) in

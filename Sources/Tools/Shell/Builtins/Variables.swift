@@ -3,7 +3,7 @@ import Getopt
 import Simulation
 
 // Builtins that change the shell's own state: directory, variables, aliases, options and traps.
-extension Interpretation {
+extension ShellInterpreter {
   mutating func changeFolder(_ arguments: [String], _ system: inout System) throws(Halt) {
     let words = arguments.filter { $0 != "--" && $0 != "-P" && $0 != "-L" }
     let session = system.session
@@ -13,7 +13,7 @@ extension Interpretation {
       system.print(target)
     }
     let folder = system.absolute(target)
-    let found = system.known(folder)
+    let found = system.simulatedFile(folder)
     guard try system.isFolder(folder) else {
       if case .container = system.context.place, isBash(system) || system.imageBase.isBusybox {
         var reason = FileProblem.missing.text
@@ -22,7 +22,7 @@ extension Interpretation {
           ? .exit(1, "bash: cd: \(target): \(reason)")
           : .exit(2, "sh: cd: can't cd to \(target): \(reason)")
       }
-      throw .exit(2, "\(place): cd: can't cd to \(target)")
+      throw .exit(2, "\(errorPrefix): cd: can't cd to \(target)")
     }
     system.session.variables["OLDPWD"] = session.folder
     system.session.variables["PWD"] = folder
@@ -50,7 +50,9 @@ extension Interpretation {
     for word in words {
       let equals = word.firstIndex(of: "=")
       let name = String(word[..<(equals ?? word.endIndex)])
-      guard isName(name) else { throw .exit(2, "\(place): export: \(name): bad variable name") }
+      guard isName(name) else {
+        throw .exit(2, "\(errorPrefix): export: \(name): bad variable name")
+      }
       if isLocal {
         try requireWritable(name, system)
         makeLocal(name, &system)
@@ -72,8 +74,8 @@ extension Interpretation {
   func requireWritable(_ name: String, _ system: System) throws(Halt) {
     guard system.session.readOnly.contains(name) else { return }
     throw isBash(system)
-      ? .exit(1, "\(origin(system)): \(name): readonly variable")
-      : .exit(2, "\(origin(system)): \(name): is read only")
+      ? .exit(1, "\(dialectErrorPrefix(system)): \(name): readonly variable")
+      : .exit(2, "\(dialectErrorPrefix(system)): \(name): is read only")
   }
 
   /// `alias k=kubectl`, `alias k`, or the list of them, as bash prints it.
@@ -152,12 +154,12 @@ extension Interpretation {
     default:
       let option = (name.count > 1 ? "-o " : "-") + name
       switch system.dialect {
-      case .dash: throw .exit(2, "\(origin(system)): set: Illegal option \(option)")
-      case .ash: throw .exit(2, "\(origin(system)): set: illegal option \(option)")
+      case .dash: throw .exit(2, "\(dialectErrorPrefix(system)): set: Illegal option \(option)")
+      case .ash: throw .exit(2, "\(dialectErrorPrefix(system)): set: illegal option \(option)")
       case .bash:
         throw .exit(
           2,
-          "\(origin(system)): set: "
+          "\(dialectErrorPrefix(system)): set: "
             + (name.count > 1 ? "\(name): invalid option name" : "\(option): invalid option"))
       }
     }
@@ -223,7 +225,7 @@ extension Interpretation {
       }
       total = total +| time
     }
-    rounds = 0
+    iterationCount = 0
     try system.sleep(Milliseconds(min(total, 1 << 50)))
   }
 
@@ -265,7 +267,7 @@ extension Interpretation {
           system.note("trap " + word, kind: "ignored options")
           continue
         }
-        throw .exit(1, "\(place): trap: \(word): bad trap")
+        throw .exit(1, "\(errorPrefix): trap: \(word): bad trap")
       }
       if action == "-" {
         system.session.traps[name] = nil

@@ -3,7 +3,7 @@ import Messages
 import Simulation
 
 // `watch [-n SECONDS] COMMAND…` repeats a command (procps' watch.c).
-extension Interpretation {
+extension ShellInterpreter {
   /// `watch` ends after this many milliseconds without new output, because the learner cannot press
   /// Ctrl-C in simulated time.
   private static let idleTimeout: Int64 = 60_000
@@ -48,7 +48,7 @@ extension Interpretation {
     var frames: Int = 0
     while idleTime < Self.idleTimeout, elapsed < Self.maximumDuration, frames < Self.maximumFrames {
       if last != nil {
-        rounds = 0
+        iterationCount = 0
         try system.sleep(Milliseconds(interval))
         elapsed += interval
       }
@@ -84,7 +84,7 @@ extension Interpretation {
     of line: String, _ frame: Frame, _ system: inout System
   ) throws(Halt) -> String {
     system.beginCapture()
-    let nesting = balance(system)
+    let nesting = nestingState(system)
     let visible = system.enterSubshell()
     defer { system.visibleRunning = visible }
     do throws(Halt) {

@@ -10,7 +10,7 @@ enum Step: Sendable {
   /// A branch of `if` or `case`.
   case branch(Int)
   /// An iteration of a loop. For a `for` loop, `words` holds the remaining words.
-  case round(words: ArraySlice<String>)
+  case iteration(words: ArraySlice<String>)
   /// The state to restore after a command with redirections, a subshell or a script.
   case frame(Frame)
   /// The source that `sh -c`, `eval` or `.` is running.
@@ -54,20 +54,20 @@ struct Frame: Sendable {
 /// The state of the shell at the start of a loop iteration, from which a suspended process resumes.
 struct ShellCheckpoint: ProgramState {
   let path: [Step]
-  let functions: [Interpretation.Function]
+  let functions: [ShellInterpreter.Function]
   let input: Input
   let session: ShellSession
   let outputSink: Sink
   let errorSink: Sink
-  let rounds: Int
-  let draws: Int
+  let iterationCount: Int
+  let randomCount: Int
   let running: [RunningProgram]
   let loops: [RunningLoop]
 }
 
 /// A shell at the start of an iteration of a `NestedLoop`.
 struct Iteration: Sendable {
-  let shell: Interpretation
+  let shell: ShellInterpreter
   /// The remaining words of a `for` loop.
   var words: ArraySlice<String> = []
   /// The exit code of the last iteration of `while`.
@@ -106,28 +106,29 @@ struct Input: Sendable {
 }
 
 /// The interpreter's nesting counters, saved so that they can be restored after catching an error.
-struct Balance {
+struct NestingState {
   let path: Int
-  let loops: Int
-  let conditions: Int
-  let calls: Int
+  let loopDepth: Int
+  let conditionDepth: Int
+  let callDepth: Int
   let depth: Int
   let running: [RunningProgram]
   let isTail: Bool
 }
 
-extension Interpretation {
-  func balance(_ system: System) -> Balance {
-    Balance(
-      path: path.count, loops: loops, conditions: conditions, calls: calls, depth: system.depth,
+extension ShellInterpreter {
+  func nestingState(_ system: System) -> NestingState {
+    NestingState(
+      path: path.count, loopDepth: loopDepth, conditionDepth: conditionDepth, callDepth: callDepth,
+      depth: system.depth,
       running: system.running, isTail: isTail)
   }
 
-  mutating func restore(_ nesting: Balance, _ system: inout System) {
+  mutating func restore(_ nesting: NestingState, _ system: inout System) {
     path.removeLast(max(0, path.count - nesting.path))
-    loops = nesting.loops
-    conditions = nesting.conditions
-    calls = nesting.calls
+    loopDepth = nesting.loopDepth
+    conditionDepth = nesting.conditionDepth
+    callDepth = nesting.callDepth
     system.depth = nesting.depth
     system.running = nesting.running
     isTail = nesting.isTail
@@ -156,23 +157,24 @@ extension Interpretation {
 
   /// Saves a checkpoint if possible, and advances simulated time every 200 iterations. Call it at
   /// the start of each iteration of a loop except the first.
-  mutating func beginRound(_ words: ArraySlice<String>, _ system: inout System) throws(Halt) {
+  mutating func beginIteration(_ words: ArraySlice<String>, _ system: inout System) throws(Halt) {
     try system.spend()
-    rounds += 1
-    if !system.canCheckpoint { busyRounds += 1 }
-    if rounds > 200 {
+    iterationCount += 1
+    if !system.canCheckpoint { busyIterationCount += 1 }
+    if iterationCount > 200 {
       // A loop that never waits would freeze simulated time, so 200 iterations take one second.
-      let isBusy = busyRounds >= 199
-      rounds = 0
-      busyRounds = 0
+      let isBusy = busyIterationCount >= 199
+      iterationCount = 0
+      busyIterationCount = 0
       if isBusy { try system.work(.seconds(1)) } else { try system.sleep(.seconds(1)) }
     }
     guard system.canCheckpoint else { return }
     system.checkpoint(
       ShellCheckpoint(
-        path: path + [.round(words: words)], functions: functions, input: input,
+        path: path + [.iteration(words: words)], functions: functions, input: input,
         session: system.session, outputSink: system.outputSink, errorSink: system.errorSink,
-        rounds: rounds, draws: draws, running: system.running, loops: system.loops))
+        iterationCount: iterationCount, randomCount: randomCount, running: system.running,
+        loops: system.loops))
   }
 
   /// Loads a checkpoint. The next run of the script follows its path back to the saved iteration.
@@ -181,8 +183,8 @@ extension Interpretation {
     resumedLoops = checkpoint.loops[...]
     functions = checkpoint.functions
     input = checkpoint.input
-    rounds = checkpoint.rounds
-    draws = checkpoint.draws
+    iterationCount = checkpoint.iterationCount
+    randomCount = checkpoint.randomCount
     system.running = checkpoint.running
     system.session = checkpoint.session
     system.outputSink = checkpoint.outputSink

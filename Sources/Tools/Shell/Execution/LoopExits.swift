@@ -13,7 +13,7 @@ extension Loop {
   }
 }
 
-extension Interpretation {
+extension ShellInterpreter {
   /// Commands that cannot leave a loop. Any other one may, as `break` and `xargs kill` do.
   private static let plainCommands: Set<String> = [
     ":", "true", "false", "sleep", "echo", "date", "clear", "[", "[[", "test", "cat",
@@ -51,7 +51,7 @@ extension Interpretation {
       guard let name = words.first?.bare else { return words.isEmpty }
       return Self.plainCommands.contains(name) && system.session.functions[name] == nil
         && !functions.contains { $0.name == name }
-    case .choice(let branches, let otherwise):
+    case .ifClause(let branches, let otherwise):
       return branches.allSatisfy { isPlain($0.condition, system) && isPlain($0.body, system) }
         && isPlain(otherwise ?? Program(), system)
     case .group(let body): return isPlain(body, system)

@@ -269,10 +269,10 @@ struct Arithmetic {
   }
 }
 
-extension Interpretation {
+extension ShellInterpreter {
   /// The value of an arithmetic expression.
-  mutating func number(_ word: Word, _ system: inout System) throws(Halt) -> Int {
-    let text = try text(word, &system)
+  mutating func evaluateArithmetic(_ word: Word, _ system: inout System) throws(Halt) -> Int {
+    let text = try expandToString(word, &system)
     // The parser tries every operator at each operand, so charge more than one step per byte.
     try system.spend(10 * text.utf8.count)
     var randomValues: [String] = []
@@ -293,11 +293,11 @@ extension Interpretation {
       for (name, value) in expression.assignments { try store(name, String(value), &system) }
       return Int(result)
     } catch let error as Arithmetic.Failure {
-      throw .exit(2, "\(place): \(error.message)")
+      throw .exit(2, "\(errorPrefix): \(error.message)")
     } catch let error as Halt {
       throw error
     } catch {
-      throw .exit(2, "\(place): arithmetic expression")
+      throw .exit(2, "\(errorPrefix): arithmetic expression")
     }
   }
 }

@@ -182,7 +182,7 @@ struct AccountTool: Command {
     }
     // `useradd` creates a home only with `-m`. Debian's `adduser` creates none for a system user.
     let hasHome = isUseradd ? options.has("m") : !options.has("H") && (isBusybox || !isSystem)
-    guard hasHome, system.known(home) != .folder else { return }
+    guard hasHome, system.simulatedFile(home) != .folder else { return }
     system.makeFolder("/home")
     system.makeFolder(home)
     _ = system.changeNode(at: home) { node in

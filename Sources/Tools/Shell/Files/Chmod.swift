@@ -42,8 +42,8 @@ struct Chmod: Command {
     let ownerGroup: String = parts.count > 1 ? String(parts[1]) : ""
     let user: String = name == "chgrp" ? "" : String(parts[0])
     let group: String = name == "chgrp" ? operand : ownerGroup
-    let userNumber = try Names.users(&system).number(of: user)
-    let groupNumber = try Names.groups(&system).number(of: group)
+    let userNumber = try AccountNames.users(&system).number(of: user)
+    let groupNumber = try AccountNames.groups(&system).number(of: group)
     if !user.isEmpty, userNumber == nil { throw .exit(1, "\(name): invalid user: ‘\(operand)’") }
     if !group.isEmpty, groupNumber == nil { throw .exit(1, "\(name): invalid group: ‘\(operand)’") }
     return {
@@ -73,7 +73,8 @@ struct Chmod: Command {
     }
     var status: Int32 = 0
     guard isRecursive else { return status }
-    for name in try system.known(path) == .folder ? system.entries(in: path).map(\.name) : []
+    for name in try system.simulatedFile(path) == .folder
+      ? system.entries(in: path).map(\.name) : []
     where !system.isLink(path + "/" + name) {
       status = max(status, try apply(change, to: path + "/" + name, true, &system))
     }

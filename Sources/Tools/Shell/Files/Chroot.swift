@@ -12,7 +12,7 @@ struct Chroot: Command {
       throw .exit(
         125, "chroot: missing operand\nTry 'chroot --help' for more information.")
     }
-    guard system.known(folder) == .folder else {
+    guard system.simulatedFile(folder) == .folder else {
       throw .exit(
         125, "chroot: cannot change root directory to '\(folder)': No such file or directory")
     }

@@ -33,7 +33,7 @@ struct Cp: Command {
       let destination =
         isFolder && !isContents
         ? FilePath.joined(target, FilePath.split(system.absolute(source)).name) : target
-      if options.has("n"), system.known(destination)?.isFile == true { continue }
+      if options.has("n"), system.simulatedFile(destination)?.isFile == true { continue }
       // Only a recursive copy preserves a link to a file. A trailing slash follows a link to a
       // directory.
       let isFollowed = isContents || source.hasSuffix("/")
@@ -62,7 +62,7 @@ struct Cp: Command {
     switch try system.content(at: source) {
     case .file where target.hasSuffix("/"): return "\(action) '\(target)': Not a directory"
     case .folder where !system.isLink(source):
-      if system.known(target)?.isFile == true {
+      if system.simulatedFile(target)?.isFile == true {
         return "cannot overwrite non-directory '\(target)' with directory '\(source)'"
       }
       guard name == "mv", system.absolute(source) != system.absolute(target) else { return nil }
@@ -100,12 +100,12 @@ struct Cp: Command {
     }
     try system.spend(20)
     if isRecursive, let link = (try? system.node(at: source, followsLast: false).get())?.target {
-      if system.known(target) != .folder { system.removeFile(target) }
+      if system.simulatedFile(target) != .folder { system.removeFile(target) }
       return system.make(.link(link), at: target).map {
         "cannot create symbolic link '\(target)': \($0.text)"
       }
     }
-    let setsMode: Bool = keepsOwner || [.removed, nil].contains(system.known(target))
+    let setsMode: Bool = keepsOwner || [.removed, nil].contains(system.simulatedFile(target))
     switch try system.content(at: source) {
     case .missing(FileProblem.denied.text):
       return "cannot open '\(source)' for reading: Permission denied"
@@ -120,7 +120,7 @@ struct Cp: Command {
         _ = system.changeNode(at: target) { $0.nominalSize = size }
       }
       if setsMode { copyMetadata(source, target, keepsOwner, &system) }
-      if setsMode, system.known(source) == nil {
+      if setsMode, system.simulatedFile(source) == nil {
         let mode = try system.diskMode(of: source)
         _ = system.changeNode(at: target) { $0.mode = mode }
       }

@@ -18,7 +18,7 @@ struct Dd: Command {
     let isEndless = system.isEndlessDevice(source)
     var bytes: Int = operands.length ?? .max
     if !isEndless {
-      let texts = try Texts(source.isEmpty ? [] : [source], input: input, of: name, &system)
+      let texts = try FilterInput(source.isEmpty ? [] : [source], input: input, of: name, &system)
       guard !texts.hasFailed else { return 1 }
       let data: [UInt8] = Array(texts.joined.fileBytes.dropFirst(operands.skip).prefix(bytes))
       bytes = data.count

@@ -28,7 +28,7 @@ struct Editor: Command {
     case .folder: throw .exit(1, "\(name): \(path): is a directory")
     case .missing: break
     }
-    let isOnRealDisk = !before.isEmpty && system.known(path) == nil
+    let isOnRealDisk = !before.isEmpty && system.simulatedFile(path) == nil
     let file = FilePath.split(system.absolute(path)).name
     switch try system.edit(before, named: file, with: name) {
     case .text(let text):

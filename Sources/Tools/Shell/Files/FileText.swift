@@ -58,7 +58,7 @@ extension System {
   /// Returns false if the read policy leaves it out of a walk.
   @discardableResult
   mutating func copyUp(_ path: String) throws(Halt) -> Bool {
-    guard known(path) == nil else { return true }
+    guard simulatedFile(path) == nil else { return true }
     switch try content(at: path) {
     case .file(let content):
       let mode = try diskMode(of: path)
@@ -107,17 +107,17 @@ extension System {
 }
 
 /// Maps between the IDs and the names of users, or of groups.
-struct Names {
+struct AccountNames {
   private let entries: [(number: Int64, name: String)]
 
-  static let none = Names(entries: [])
+  static let none = AccountNames(entries: [])
 
-  static func users(_ system: inout System) throws(Halt) -> Names {
-    Names(entries: try system.readAccounts().users.map { ($0.number, $0.name) })
+  static func users(_ system: inout System) throws(Halt) -> AccountNames {
+    AccountNames(entries: try system.readAccounts().users.map { ($0.number, $0.name) })
   }
 
-  static func groups(_ system: inout System) throws(Halt) -> Names {
-    Names(entries: try system.readAccounts().groups.map { ($0.number, $0.name) })
+  static func groups(_ system: inout System) throws(Halt) -> AccountNames {
+    AccountNames(entries: try system.readAccounts().groups.map { ($0.number, $0.name) })
   }
 
   func name(of number: Int64) -> String? { entries.first { $0.number == number }?.name }

@@ -69,7 +69,7 @@ struct Split: Command {
       arguments, of: name, flags: "d", values: "lban",
       long: ["lines": "l", "bytes": "b", "suffix-length": "a", "numeric-suffixes": "d"],
       ignored: "an")
-    let texts = try Texts(Array(options.operands.prefix(1)), input: input, of: name, &system)
+    let texts = try FilterInput(Array(options.operands.prefix(1)), input: input, of: name, &system)
     guard !texts.hasFailed else { return 1 }
     let prefix = options.operands.count > 1 ? options.operands[1] : "x"
     var parts: [String] = []

@@ -13,7 +13,7 @@ struct Identity: Command {
     switch name {
     case "whoami":
       let user = system.fileUser.user
-      guard let known = try Names.users(&system).name(of: user) else {
+      guard let known = try AccountNames.users(&system).name(of: user) else {
         throw .exit(
           1,
           system.imageBase.isBusybox
@@ -79,17 +79,17 @@ struct Identity: Command {
         user: identity.user, group: identity.group,
         groups: assigned + supplementary.filter { !assigned.contains($0) })
     }
-    let users = try Names.users(&system)
-    let groups = try Names.groups(&system)
+    let users = try AccountNames.users(&system)
+    let groups = try AccountNames.groups(&system)
     let all = identity.groups.isEmpty ? [identity.group] : identity.groups
     let letters = arguments.filter { $0.hasPrefix("-") }.joined()
-    func text(_ number: Int64, _ names: Names) -> String {
+    func text(_ number: Int64, _ names: AccountNames) -> String {
       letters.contains("n") ? names.text(number) : String(number)
     }
     if letters.contains("u") { return text(identity.user, users) }
     if letters.contains("g") { return text(identity.group, groups) }
     if letters.contains("G") { return all.map { text($0, groups) }.joined(separator: " ") }
-    func full(_ number: Int64, _ names: Names) -> String {
+    func full(_ number: Int64, _ names: AccountNames) -> String {
       String(number) + (names.name(of: number).map { "(\($0))" } ?? "")
     }
     return "uid=\(full(identity.user, users)) gid=\(full(identity.group, groups)) groups="

@@ -41,7 +41,7 @@ struct Ln: Command {
       }
       system.note("ln without -s", kind: "hard links")
       problem =
-        [.removed, nil].contains(system.known(path))
+        [.removed, nil].contains(system.simulatedFile(path))
         ? system.writeFile(path, content: content) : .exists
     }
     guard let problem else { return }

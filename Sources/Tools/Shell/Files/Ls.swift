@@ -23,13 +23,13 @@ struct Ls: Command {
       switch listing.node(path, in: "", &system) {
       case .success(let node) where node.isFolder && !options.has("d"): folders.append(path)
       case .success(let node) where !node.isFolder && path.hasSuffix("/"):
-        system.printError(listing.refusal(path, "Not a directory", &system))
+        system.printError(listing.errorMessage(path, "Not a directory", &system))
         status = listing.isBusybox ? 1 : 2
       case .success: files.append(path)
       case .failure where system.isLink(path) && !options.has("L") && !options.has("H"):
         files.append(path)
       case .failure(let problem):
-        system.printError(listing.refusal(path, problem.text, &system))
+        system.printError(listing.errorMessage(path, problem.text, &system))
         status = listing.isBusybox ? 1 : 2
       }
     }
@@ -52,8 +52,8 @@ struct Ls: Command {
 struct Listing {
   let isBusybox: Bool
   private let options: Arguments
-  private let users: Names
-  private let groups: Names
+  private let users: AccountNames
+  private let groups: AccountNames
   private let now: Int64
   private let disk: DiskSurvey
 
@@ -96,7 +96,7 @@ struct Listing {
     return options.has("r") ? names.reversed() : names
   }
 
-  func refusal(_ path: String, _ reason: String, _ system: inout System) -> String {
+  func errorMessage(_ path: String, _ reason: String, _ system: inout System) -> String {
     let reason =
       reason.isEmpty || reason == "no such file or directory" ? FileProblem.missing.text : reason
     return isBusybox ? "ls: \(path): \(reason)" : "ls: cannot access '\(path)': \(reason)"
@@ -114,7 +114,7 @@ struct Listing {
     // Recursive commands skip the kubeconfig that the workstation starts with, but `ls` shows its folder.
     let hasKubeconfig: Bool =
       system.context.place == .workstation && system.absolute(folder) == ShellSession.home
-      && !all.contains(".kube") && system.known(ShellSession.home + "/.kube") == .folder
+      && !all.contains(".kube") && system.simulatedFile(ShellSession.home + "/.kube") == .folder
     var names = (hasKubeconfig ? (all + [".kube"]).sortedByBytes() : all).filter {
       options.has("a") || options.has("A") || !$0.hasPrefix(".")
     }
@@ -143,7 +143,7 @@ struct Listing {
     var blocks = 0
     for name in names {
       guard case .success(let node) = node(name, in: folder, &system) else {
-        if system.isLink(folder + name) { system.printError(refusal(name, "", &system)) }
+        if system.isLink(folder + name) { system.printError(errorMessage(name, "", &system)) }
         continue
       }
       if node.target == nil { blocks += (node.size + 4095) / 4096 * 4 }

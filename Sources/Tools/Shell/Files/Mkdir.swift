@@ -27,7 +27,7 @@ struct Mkdir: Command {
     _ path: String, _ options: Arguments, _ system: inout System
   ) -> FileProblem? {
     let makesParents = options.has("p")
-    switch system.known(path) {
+    switch system.simulatedFile(path) {
     case .folder?: return makesParents ? nil : .exists
     case .file?: return .exists
     default: break

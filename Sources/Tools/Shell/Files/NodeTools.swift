@@ -130,7 +130,7 @@ struct NodePackages: ImageSpecificCommand {
       }
     }
     let absent: [String] = dependencies.map(\.key).filter {
-      system.known("node_modules/" + $0) != .folder
+      system.simulatedFile("node_modules/" + $0) != .folder
     }
     try PackageRepository.requireRegistry(for: absent, isYarn: isYarn, &system)
     system.report(
@@ -235,7 +235,7 @@ struct Nodemon: Command {
   ) throws(Halt) -> Int32 {
     guard system.hasServer("node"),
       ["node_modules", NodePackages.globalFolder].contains(where: {
-        system.known($0 + "/nodemon") == .folder
+        system.simulatedFile($0 + "/nodemon") == .folder
       })
     else {
       throw .exit(127, "sh: nodemon: not found")

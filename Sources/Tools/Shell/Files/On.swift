@@ -17,9 +17,9 @@ struct On: Command {
     }
     var context = system.context
     if let login {
-      context.place = .host(try Self.place(of: login, &system))
+      context.place = .host(try Self.resolveHost(of: login, &system))
     } else {
-      context.place = .host(try Self.place(host, &system))
+      context.place = .host(try Self.resolveHost(host, &system))
     }
     // As with ssh, a single word is a command line. Several words are a program and its arguments.
     let isLine = words.count == 1 || name == "ssh"
@@ -29,18 +29,18 @@ struct On: Command {
   }
 
   /// The host that `ssh` or `scp` logs in to.
-  static func place(of login: SSHLogin, _ system: inout System) throws(Halt) -> String {
+  static func resolveHost(of login: SSHLogin, _ system: inout System) throws(Halt) -> String {
     let name: String = system.machineName(for: login.host ?? "")
     guard !system.hosts(named: name).isEmpty else { throw .exit(255, login.unknownHostMessage) }
     if let problem = login.portProblem ?? system.loginProblem(of: name) {
       throw .exit(255, problem)
     }
     system.report(login.otherUser.flatMap(ShellLimitations.otherUser))
-    return try place(name, &system)
+    return try resolveHost(name, &system)
   }
 
   /// Resolves a name to a single host, and throws if it is unknown or ambiguous.
-  static func place(_ name: String, _ system: inout System) throws(Halt) -> String {
+  static func resolveHost(_ name: String, _ system: inout System) throws(Halt) -> String {
     let language = system.context.language
     let found = system.hosts(named: name)
     guard let first = found.first else {

@@ -37,7 +37,7 @@ struct PythonPackages: ImageSpecificCommand {
     guard isPresent(&system) else { throw system.missingProgram(name) }
     let folder: String = interpreter.packageFolders[0]
     let packaged: String? =
-      interpreter.isFromDistribution && system.known(folder + "/pip") != .folder
+      interpreter.isFromDistribution && system.simulatedFile(folder + "/pip") != .folder
       ? ScriptInterpreter.version(ofProgram: system.worldFile("/usr/bin/pip3")) : nil
     var words = arguments[...]
     if words.first == "--version" || words.first == "-V" {
@@ -107,7 +107,7 @@ struct PythonPackages: ImageSpecificCommand {
     }
     let absent: [String] = requirements.filter { requirement in
       let name: Substring = requirement.prefix { $0.isLetter || $0.isNumber || "-_.".contains($0) }
-      return system.known(folder + "/" + name.lowercased()) != .folder
+      return system.simulatedFile(folder + "/" + name.lowercased()) != .folder
     }
     if !arguments.contains("--no-index") { try PackageRepository.requirePyPI(for: absent, &system) }
     try system.sleep(.seconds(2))
@@ -191,7 +191,7 @@ struct PythonModule: ImageSpecificCommand {
   func isPresent(_ system: inout System) -> Bool {
     system.hasServer("python3")
       && system.interpreter("python3").packageFolders.contains {
-        system.known($0 + "/" + name) == .folder
+        system.simulatedFile($0 + "/" + name) == .folder
       }
   }
 

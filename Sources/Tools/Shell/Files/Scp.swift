@@ -21,7 +21,7 @@ struct Scp: Command {
         for path in host == nil ? [pattern] : Self.matches(of: pattern, &system) {
           switch try system.probe(path) {
           case .missing(let reason):
-            system.printError(Texts.missing(path, reason, name, system))
+            system.printError(FilterInput.missing(path, reason, name, system))
             status = 1
           case .folder where !options.has("r"):
             system.printError("scp: \(path): not a regular file")
@@ -89,7 +89,7 @@ struct Scp: Command {
       system.context = context
       system.session = session
     }
-    system.context.place = .host(try On.place(of: SSHLogin([host]), &system))
+    system.context.place = .host(try On.resolveHost(of: SSHLogin([host]), &system))
     system.session.folder = "/root"
     return try work(&system)
   }

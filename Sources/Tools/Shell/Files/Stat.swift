@@ -14,8 +14,8 @@ struct Stat: Command {
       arguments, of: name, flags: "Lft", values: "c", long: ["format": "c", "dereference": "L"],
       ignored: "ft")
     guard !options.operands.isEmpty else { throw .exit(1, "stat: missing operand") }
-    let users = try Names.users(&system)
-    let groups = try Names.groups(&system)
+    let users = try AccountNames.users(&system)
+    let groups = try AccountNames.groups(&system)
     var status: Int32 = 0
     let disk: DiskSurvey = try system.survey(options.operands)
     for path in options.operands {
@@ -43,7 +43,8 @@ struct Stat: Command {
   }
 
   private func text(
-    _ format: String, _ path: String, _ node: FileNode, _ users: Names, _ groups: Names,
+    _ format: String, _ path: String, _ node: FileNode, _ users: AccountNames,
+    _ groups: AccountNames,
     _ system: inout System
   ) -> String {
     var output = ""
@@ -93,10 +94,11 @@ struct Stat: Command {
   }
 
   private func describe(
-    _ path: String, _ node: FileNode, _ users: Names, _ groups: Names, _ system: inout System
+    _ path: String, _ node: FileNode, _ users: AccountNames, _ groups: AccountNames,
+    _ system: inout System
   ) {
     let mode = String(node.mode, radix: 8).leftPadded(to: 4, with: "0")
-    func owner(_ number: Int64, _ names: Names) -> String {
+    func owner(_ number: Int64, _ names: AccountNames) -> String {
       "(\(String(number).leftPadded(to: 5))/\((names.name(of: number) ?? "UNKNOWN").leftPadded(to: 8)))"
     }
     system.print("  File: \(path)" + (node.target.map { " -> " + $0 } ?? ""))

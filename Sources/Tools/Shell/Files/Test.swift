@@ -120,7 +120,7 @@ struct Test: Command {
     case "-w": return system.may(.write, node, at: path)
     // Older transcripts record a disk file's mode only in the list of modes of its directory.
     case "-x" where node.diskSize == nil && !node.isFolder: return try system.mayExecute(path)
-    case "-x": return system.may(.pass, node, at: path)
+    case "-x": return system.may(.execute, node, at: path)
     default: return true
     }
   }

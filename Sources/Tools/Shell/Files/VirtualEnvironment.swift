@@ -17,7 +17,7 @@ enum VirtualEnvironment {
       throw .exit(2, "venv: error: the following arguments are required: ENV_DIR")
     }
     if python.isFromDistribution,
-      system.known("/usr/lib/python\(python.series)/ensurepip") != .folder
+      system.simulatedFile("/usr/lib/python\(python.series)/ensurepip") != .folder
     {
       system.print(
         "The virtual environment was not created successfully because ensurepip is not\navailable.\n\n    apt install python\(python.series)-venv\n"

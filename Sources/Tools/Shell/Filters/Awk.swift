@@ -18,10 +18,10 @@ struct Awk: IncrementalCommand {
     guard let text = options.operands.first else {
       throw .exit(2, "usage: awk [-F fs][-v var=value] 'prog' [file ...]")
     }
-    var parser = AwkReader(text, hasArrays: system.context.switches.hasAwkArrays)
+    var parser = AwkParser(text, hasArrays: system.context.switches.hasAwkArrays)
     defer { if let feature = parser.unsupportedFeature { system.note("awk " + feature) } }
     let rules = try parser.rules()
-    var run = AwkRun(rules, separator: options["F"], system.effort)
+    var run = AwkInterpreter(rules, separator: options["F"], system.effort)
     for word in options.all("v") {
       let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       if parts.count == 2 {
@@ -37,7 +37,7 @@ struct Awk: IncrementalCommand {
     run.begin()
     var status: Int32 = 0
     if run.readsInput {
-      let texts = try Texts(files, input: input, of: name, &system)
+      let texts = try FilterInput(files, input: input, of: name, &system)
       if texts.hasFailed { status = 2 }
       for line in texts.lines where run.exit == nil { run.take(line) }
     }

@@ -12,7 +12,7 @@ struct Base64Filter: Command {
     let options = try system.options(
       arguments, of: name, flags: "di", values: "w",
       long: ["decode": "d", "wrap": "w", "ignore-garbage": "i"])
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     if texts.hasFailed { return 1 }
     if options.has("d") {
       let isData: (UInt8) -> Bool = {

@@ -13,7 +13,7 @@ struct Cat: IncrementalCommand {
     let options = try system.options(
       arguments, of: name, flags: "nbsAEeTtuv", long: ["number": "n", "number-nonblank": "b"],
       ignored: "seTtv")
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     var text = texts.joined
     if options.has("A") { text = String(decoding: text.utf8.flatMap(Self.visible), as: UTF8.self) }
     if options.has("n") || options.has("b") || options.has("E") || options.has("A") {
@@ -53,7 +53,7 @@ struct Tac: Command {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    let texts = try Texts(
+    let texts = try FilterInput(
       system.options(arguments, of: name, flags: "").operands, input: input, of: name, &system)
     for (_, text) in texts.all {
       system.print(Lines.join(Lines.split(text).reversed()), terminator: "")

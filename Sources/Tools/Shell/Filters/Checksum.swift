@@ -17,7 +17,7 @@ struct Checksum: Command {
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "cbts", long: ["check": "c", "status": "s", "binary": "b"])
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     guard options.has("c") else {
       for (file, text) in texts.all { system.print("\(hash(text))  \(file)") }
       return texts.status
@@ -26,7 +26,7 @@ struct Checksum: Command {
     for line in texts.lines {
       guard let end = line.firstIndex(of: " ") else { continue }
       let file = String(line[end...].dropFirst(2))
-      let found = try Texts([file], input: "", of: name, &system)
+      let found = try FilterInput([file], input: "", of: name, &system)
       let isSame = !found.hasFailed && hash(found.joined) == line[..<end]
       if !isSame { failures += 1 }
       if !options.has("s") { system.print("\(file): \(isSame ? "OK" : "FAILED")") }

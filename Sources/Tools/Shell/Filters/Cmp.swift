@@ -10,7 +10,7 @@ struct Cmp: Command {
   ) throws(Halt) -> Int32 {
     let options = try system.options(arguments, of: name, flags: "sl", status: 2)
     guard options.operands.count == 2 else { throw .exit(2, "cmp: missing operand") }
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     guard !texts.hasFailed else { return 2 }
     let first = Array(texts.all[0].text.utf8)
     let second = Array(texts.all[1].text.utf8)

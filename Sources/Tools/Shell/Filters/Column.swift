@@ -11,7 +11,7 @@ struct Column: Command {
     let options = try system.options(
       arguments, of: name, flags: "t", values: "so",
       long: ["table": "t", "separator": "s", "output-separator": "o"])
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     let lines = texts.lines.filter { !$0.withoutBlanks.isEmpty }
     guard options.has("t") else {
       system.print(Lines.join(lines), terminator: "")

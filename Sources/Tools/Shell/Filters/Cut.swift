@@ -36,7 +36,7 @@ struct Cut: IncrementalCommand {
       system.note("cut --output-delimiter without -f", kind: "ignored options")
     }
     let isComplement: Bool = options.has("!")
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     for line in texts.lines {
       try system.spend(line.utf8.count * (8 + ranges.count) / 64)
       guard options["f"] != nil else {

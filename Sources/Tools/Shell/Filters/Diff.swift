@@ -13,7 +13,7 @@ struct Diff: Command {
     guard options.operands.count == 2 else {
       throw .exit(2, "diff: missing operand after '\(options.operands.last ?? "diff")'")
     }
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     guard !texts.hasFailed else { return 2 }
     let old = Lines.split(texts.all[0].text)
     let new = Lines.split(texts.all[1].text)

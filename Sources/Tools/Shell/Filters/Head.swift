@@ -8,7 +8,7 @@ struct Head: IncrementalCommand {
 
   private func parse(_ arguments: [String]) -> Arguments {
     Arguments(
-      LineCount.modern(arguments), for: name, flags: "qv", values: "nc",
+      LineCount.normalizingObsoleteCount(arguments), for: name, flags: "qv", values: "nc",
       long: ["lines": "n", "bytes": "c", "quiet": "q", "verbose": "v"])
   }
 
@@ -26,7 +26,7 @@ struct Head: IncrementalCommand {
       system.print(String(fileBytes: bytes), terminator: "")
       return 0
     }
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     for (index, (file, text)) in texts.all.enumerated() {
       if texts.all.count > 1 || options.has("v"), !options.has("q") {
         system.print((index > 0 ? "\n" : "") + "==> \(file == "-" ? "standard input" : file) <==")
@@ -79,7 +79,7 @@ struct LineCount {
   }
 
   /// Rewrites the obsolete forms `-5` and `+5` as `-n 5` and `-n +5`.
-  static func modern(_ arguments: [String]) -> [String] {
+  static func normalizingObsoleteCount(_ arguments: [String]) -> [String] {
     guard let first = arguments.first, first.count > 1,
       first.hasPrefix("-") || first.hasPrefix("+"),
       first.dropFirst().allSatisfy({ $0.isWholeNumber })

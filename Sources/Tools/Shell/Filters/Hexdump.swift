@@ -12,7 +12,7 @@ struct Hexdump: Command {
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: name == "xxd" ? "pu" : "Cv", values: "nls", ignored: "su")
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     var bytes = Array(texts.joined.utf8)
     if let limit = try options.number(name == "xxd" ? "l" : "n") {
       bytes = Array(bytes.prefix(max(0, limit)))

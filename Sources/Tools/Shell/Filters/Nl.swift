@@ -9,7 +9,7 @@ struct Nl: IncrementalCommand {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(arguments, of: name, flags: "", values: "bwsnv", ignored: "n")
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     let width = min(100, try options.number("w") ?? 6)
     let separator = options["s"] ?? "\t"
     var number = try options.number("v") ?? 1

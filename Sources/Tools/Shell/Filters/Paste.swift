@@ -10,7 +10,7 @@ struct Paste: Command {
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "s", values: "d", long: ["serial": "s", "delimiters": "d"])
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     let delimiter = (options["d"] ?? "\t").replacing("\\n", with: "\n")
     let columns = texts.all.map { Lines.split($0.text) }
     if options.has("s") {

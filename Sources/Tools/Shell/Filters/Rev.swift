@@ -7,7 +7,7 @@ struct Rev: IncrementalCommand {
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
-    let texts = try Texts(arguments, input: input, of: name, &system)
+    let texts = try FilterInput(arguments, input: input, of: name, &system)
     for line in texts.lines {
       system.print(String(line.reversed()))
       try system.checkEffort()

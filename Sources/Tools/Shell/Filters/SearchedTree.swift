@@ -46,7 +46,7 @@ struct SearchedTree {
       let found: [String] = try descendants(of: root, disk, &system)
       files += found
       var pathsToRead: [String] = []
-      for path in found where path != root && !excludes(path) && system.known(path) == nil {
+      for path in found where path != root && !excludes(path) && system.simulatedFile(path) == nil {
         diskTexts[system.absolute(path)] = ""
         if (try? system.node(at: path, or: disk).get())?.size != 0 { pathsToRead.append(path) }
       }
@@ -61,15 +61,15 @@ struct SearchedTree {
     return files
   }
 
-  func texts(_ files: [String], input: String, _ system: inout System) throws(Halt) -> Texts {
-    var texts = try Texts([], input: input, of: name, &system)
+  func texts(_ files: [String], input: String, _ system: inout System) throws(Halt) -> FilterInput {
+    var texts = try FilterInput([], input: input, of: name, &system)
     if !files.isEmpty { texts.all = [] }
     for file in files {
       if let known = diskTexts[system.absolute(file)] {
         if let known { texts.all.append((file, known)) }
         continue
       }
-      let read = try Texts([file], input: input, of: name, &system)
+      let read = try FilterInput([file], input: input, of: name, &system)
       texts.all += read.all
       texts.hasFailed = texts.hasFailed || read.hasFailed
     }
@@ -85,7 +85,7 @@ struct SearchedTree {
     var files: [String] = []
     for name in names {
       let inner: String = FilePath.joined(path, name)
-      guard !system.isLink(inner) || options.has("R") && system.known(inner) != .folder,
+      guard !system.isLink(inner) || options.has("R") && system.simulatedFile(inner) != .folder,
         !system.isEndlessDevice(inner)
       else { continue }
       files += try descendants(of: inner, disk, &system)

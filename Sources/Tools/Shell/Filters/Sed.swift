@@ -28,20 +28,20 @@ struct Sed: IncrementalCommand {
       }
       scripts = [operands.removeFirst()]
     }
-    var parser = SedReader(
+    var parser = SedParser(
       scripts.joined(separator: "\n"), extended: options.has("E") || options.has("r"))
     defer { if let feature = parser.unsupportedFeature { system.note("sed " + feature) } }
     let commands = try parser.script()
     let isSilent: Bool = options.has("n")
     if options.has("i"), operands.isEmpty { throw .exit(1, "sed: no input files") }
-    let texts = try Texts(operands, input: input, of: name, &system)
+    let texts = try FilterInput(operands, input: input, of: name, &system)
     var status = texts.hasFailed ? Int32(2) : 0
     let isSeparate: Bool = options.has("i") || options.has("s")
     let streams: [[(name: String, text: String)]] =
       isSeparate ? texts.all.map { [$0] } : [texts.all]
     for files in streams {
       guard let (file, text) = files.last else { continue }
-      var run = SedRun(
+      var run = SedInterpreter(
         commands, files.flatMap { Lines.split($0.text) }, isSilent: isSilent, system.effort)
       if let code = run.run(endsInNewline: text.isEmpty || text.utf8.last == 10) { status = code }
       system.effort = run.effort
@@ -122,7 +122,7 @@ struct SedCommand {
 }
 
 /// Executes a sed script over one stream of lines.
-struct SedRun {
+struct SedInterpreter {
   private let commands: [SedCommand]
   private let lines: [String]
   private let isSilent: Bool

@@ -4,7 +4,7 @@ extension Shell {
   /// All Linux commands that the shell provides. `hasProgram` decides which ones an image has.
   static let filters: [any Command] =
     [
-      Packages(name: "apk"), Packages(name: "apt"), Packages(name: "apt-get"),
+      PackageManager(name: "apk"), PackageManager(name: "apt"), PackageManager(name: "apt-get"),
       PackageMarks(), PackageCache(), PackageList(), KubeletVersion(),
       Awk(), Base64Filter(), PathPart(name: "basename"), Cat(), Chmod(name: "chgrp"),
       Chmod(name: "chmod"), Chmod(name: "chown"), Chroot(), Clear(), Column(), Cp(name: "cp"),
@@ -16,7 +16,7 @@ extension Shell {
       Mkdir(), MountTool(),
       Cp(name: "mv"), Cat(name: "less"), Cat(name: "more"), Cat(name: "pager"), Cmp(), Dd(), Du(),
       Expr(), Mktemp(),
-      Paste(), ProgramNumbers(name: "killall"), ProgramNumbers(name: "pidof"), Shuf(), SSHKeygen(),
+      Paste(), Pidof(name: "killall"), Pidof(name: "pidof"), Shuf(), SSHKeygen(),
       Truncate(name: "fallocate"), Truncate(name: "truncate"),
       Nl(), OpenSSL(), Perl(),
       Printenv(), Printf(), Pgrep(name: "pgrep"),

@@ -22,7 +22,7 @@ struct Shuf: Command {
     } else if options.has("e") {
       lines = options.operands
     } else {
-      lines = try Texts(options.operands, input: input, of: name, &system).lines
+      lines = try FilterInput(options.operands, input: input, of: name, &system).lines
     }
     try system.spend(bytes: lines.count * 8)
     var seed = system.uniqueBytes(for: name)

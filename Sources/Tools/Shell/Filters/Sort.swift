@@ -23,7 +23,7 @@ struct Sort: Command {
         "key": "k", "field-separator": "t", "stable": "s", "ignore-case": "f", "output": "o",
         "version-sort": "V", "check": "c",
       ], status: 2, ignored: "dM")
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     guard !texts.hasFailed else { return 2 }
     var keys: [Key] = []
     for text in options.all("k") { keys.append(try key(text)) }
@@ -124,8 +124,8 @@ struct Sort: Command {
   }
 
   private func compare(_ left: String, _ right: String, _ flags: String) -> Int {
-    if flags.contains("n") || flags.contains("g") { return Number.order(left, right) }
-    if flags.contains("h") { return Number.humanOrder(left, right) }
+    if flags.contains("n") || flags.contains("g") { return NumericOrder.order(left, right) }
+    if flags.contains("h") { return NumericOrder.humanOrder(left, right) }
     var left = left
     var right = right
     if flags.contains("b") {
@@ -136,14 +136,14 @@ struct Sort: Command {
       left = left.uppercased()
       right = right.uppercased()
     }
-    if flags.contains("V") { return Number.versionOrder(left, right) }
+    if flags.contains("V") { return NumericOrder.versionOrder(left, right) }
     return ThreeWayComparison.compare(strings: left, right)
   }
 }
 
 /// The numeric orders of `sort`, which compare the number at the start of each string. Each
 /// function returns -1, 0 or 1.
-enum Number {
+enum NumericOrder {
   private struct Decimal {
     var isNegative = false
     var whole = ""

@@ -10,9 +10,9 @@ struct Tail: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
-      LineCount.modern(arguments), of: name, flags: "qvfF", values: "ncs",
+      LineCount.normalizingObsoleteCount(arguments), of: name, flags: "qvfF", values: "ncs",
       long: ["lines": "n", "bytes": "c", "quiet": "q", "follow": "f"], ignored: "sv")
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     let count = try LineCount(
       options["c"] ?? options["n"] ?? "10", of: name, isBytes: options.has("c"))
     for (index, (file, text)) in texts.all.enumerated() {

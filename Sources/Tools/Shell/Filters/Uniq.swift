@@ -12,7 +12,7 @@ struct Uniq: Command {
       arguments, of: name, flags: "cdui", values: "fs",
       long: ["count": "c", "repeated": "d", "unique": "u", "ignore-case": "i", "skip-fields": "f"],
       ignored: "s")
-    let texts = try Texts(Array(options.operands.prefix(1)), input: input, of: name, &system)
+    let texts = try FilterInput(Array(options.operands.prefix(1)), input: input, of: name, &system)
     let skipped = try options.number("f") ?? 0
     func key(_ line: String) -> String {
       var scalars = line.unicodeScalars[...]

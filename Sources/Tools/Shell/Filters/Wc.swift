@@ -12,7 +12,7 @@ struct Wc: Command {
     let options = try system.options(
       arguments, of: name, flags: "lwcmL",
       long: ["lines": "l", "words": "w", "bytes": "c", "chars": "m", "max-line-length": "L"])
-    let texts = try Texts(options.operands, input: input, of: name, &system)
+    let texts = try FilterInput(options.operands, input: input, of: name, &system)
     var rows: [(counts: [Int], name: String)] = texts.all.map { file, text in
       (counts(of: text, options), options.operands.isEmpty ? "" : file)
     }

@@ -18,7 +18,7 @@ struct JQ: Command {
     var isWithoutInput = false
     var showsStatus = false
     var indent = 2
-    var variables: JQRun.Variables = [:]
+    var variables: JQInterpreter.Variables = [:]
     var operands: [String] = []
   }
 
@@ -36,7 +36,8 @@ struct JQ: Command {
     do throws(JQFailure) { node = try JQParser.parse(filter) } catch {
       throw Self.compileError(error, filter, &system)
     }
-    let texts = try Texts(Array(options.operands.dropFirst()), input: input, of: name, &system)
+    let texts = try FilterInput(
+      Array(options.operands.dropFirst()), input: input, of: name, &system)
     var status: Int32 = texts.hasFailed ? 2 : 0
     var last: Datum?
     var inputs = [(value: Datum.null, location: "<unknown>")]
@@ -49,7 +50,9 @@ struct JQ: Command {
       let effort = JQEffort(system.effort)
       let before = system.effort.steps
       do throws(JQFailure) {
-        try JQRun(options.variables, effort).run(node, JQRun.Spot(value: value)) {
+        try JQInterpreter(options.variables, effort).run(
+          node, JQInterpreter.LocatedValue(value: value)
+        ) {
           spot throws(JQFailure) in
           try effort.spend(reading: spot.value)
           print(spot.value, options, &system)

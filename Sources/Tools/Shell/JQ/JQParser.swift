@@ -224,7 +224,7 @@ struct JQParser {
 
   private mutating func bracket(_ node: JQNode) throws(JQFailure) -> JQNode {
     if try take("]") {
-      return isYQ ? .pipe(node, .attempt(.each(.identity), otherwise: nil)) : .each(node)
+      return isYQ ? .pipe(node, .attempt(.iterate(.identity), otherwise: nil)) : .iterate(node)
     }
     if try take(":") {
       let end = try pipe()
@@ -260,7 +260,7 @@ struct JQParser {
         return .field(.identity, key: try string())
       }
       return .identity
-    case .symbol(".."): return .everything
+    case .symbol(".."): return .recursiveDescent
     case .symbol("("):
       let node = try pipe()
       try expect(")")

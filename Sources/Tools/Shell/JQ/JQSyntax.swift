@@ -2,14 +2,14 @@
 indirect enum JQNode: Sendable {
   case identity
   /// `..`
-  case everything
+  case recursiveDescent
   case literal(Datum)
   /// `"a \(…) b"`, with the format (`@csv`) that the inner values go through.
   case text([Piece], format: String?)
   case field(JQNode, key: JQNode)
   case slice(JQNode, from: JQNode?, to: JQNode?)
   /// `.[]`
-  case each(JQNode)
+  case iterate(JQNode)
   /// `f?` or `try f catch g`.
   case attempt(JQNode, otherwise: JQNode?)
   case pipe(JQNode, JQNode)
@@ -30,7 +30,7 @@ indirect enum JQNode: Sendable {
 
   /// True if the filter can build strings or arrays larger than its inputs, and is charged for
   /// them.
-  var isMaking: Bool {
+  var canGrow: Bool {
     switch self {
     case .binary, .call, .text, .format, .update: true
     default: false

@@ -28,7 +28,7 @@ struct YQ: Command {
         "Error: write in place flag only applicable when giving an expression and at least one file"
       )
     }
-    let texts = try Texts(files, input: options.has("n") ? "" : input, of: name, &system)
+    let texts = try FilterInput(files, input: options.has("n") ? "" : input, of: name, &system)
     if texts.hasFailed { return 1 }
     var documents: [Datum] = []
     for (file, text) in texts.all {
@@ -82,13 +82,13 @@ struct YQ: Command {
   {
     let effort = JQEffort(system.effort)
     let before = system.effort.steps
-    var variables: JQRun.Variables = [:]
+    var variables: JQInterpreter.Variables = [:]
     for (name, text) in system.session.environment { variables["yq" + name] = .string(text) }
     var results: [[Datum]] = []
     do throws(JQFailure) {
       let node: JQNode = try JQParser.parse(expression, isYQ: true)
       for document in documents {
-        results.append(try JQRun(variables, effort).values(node, document))
+        results.append(try JQInterpreter(variables, effort).values(node, document))
       }
       for value in results.joined() { try effort.spend(reading: value) }
     } catch {

@@ -39,7 +39,7 @@ extension System {
 
   /// Throws with a note if the first argument is a real option that the simulated program would
   /// skip or mistake for an operand.
-  mutating func screenOptions(_ arguments: [String], of name: String) throws(Halt) {
+  mutating func rejectUnsimulatedOption(_ arguments: [String], of name: String) throws(Halt) {
     guard let word = arguments.first, word.hasPrefix("-"), word.count > 1, word != "--" else {
       return
     }

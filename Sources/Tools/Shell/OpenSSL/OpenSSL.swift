@@ -20,11 +20,12 @@ struct OpenSSL: Command {
   ) throws(Halt) -> Int32 {
     let words = Array(arguments.dropFirst())
     switch arguments.first ?? "help" {
-    case "genrsa", "genpkey": return try KeyMaking(arguments[0], words, &system).run(&system)
-    case "req": return try CertificateRequesting(words, input, &system).run(&system)
-    case "x509": return try CertificateShowing(words, input, &system).run(&system)
-    case "verify": return try CertificateVerifying(words, input, &system).run(&system)
-    case "rsa", "pkey": return try KeyShowing(arguments[0], words, input, &system).run(&system)
+    case "genrsa", "genpkey":
+      return try OpenSSLKeyGeneration(arguments[0], words, &system).run(&system)
+    case "req": return try OpenSSLReq(words, input, &system).run(&system)
+    case "x509": return try OpenSSLX509(words, input, &system).run(&system)
+    case "verify": return try OpenSSLVerify(words, input, &system).run(&system)
+    case "rsa", "pkey": return try OpenSSLPkey(arguments[0], words, input, &system).run(&system)
     case "dgst", "sha256": return try digest(words, input, &system)
     case "rand": return try random(words, &system)
     case "s_client": return try connect(words, input, &system)
@@ -53,7 +54,7 @@ struct OpenSSL: Command {
       throw system.unsimulated("openssl dgst")
     }
     let files: [String] = words.filter { !$0.hasPrefix("-") }
-    let texts = try Texts(files, input: input, of: "dgst", &system)
+    let texts = try FilterInput(files, input: input, of: "dgst", &system)
     for (file, text) in texts.all {
       let hash: String = CertificateText.digits(
         SHA256.bytes(of: text.fileBytes), separator: "", uppercase: false)
@@ -97,7 +98,7 @@ struct OpenSSL: Command {
 /// The options of an openssl subcommand, which are long names with a single dash.
 struct OpenSSLOptions {
   /// The options in command-line order, because some subcommands print in that order.
-  private(set) var given: [(name: String, value: String)] = []
+  private(set) var ordered: [(name: String, value: String)] = []
   private(set) var operands: [String] = []
 
   /// Options that select the default digest or have no effect in the simulation.
@@ -120,9 +121,9 @@ struct OpenSSLOptions {
           throw .exit(
             1, "\(verb): Option -\(name) needs a value\n\(verb): Use -help for summary.")
         }
-        given.append((String(name), value))
+        ordered.append((String(name), value))
       } else if flags.contains(name) || Self.silent.contains(String(name)) {
-        given.append((String(name), ""))
+        ordered.append((String(name), ""))
       } else if FlagTables.shell["openssl *"].contains("-" + name) {
         throw system.unsimulated("openssl \(verb) -\(name)")
       } else {
@@ -131,9 +132,9 @@ struct OpenSSLOptions {
     }
   }
 
-  func has(_ name: String) -> Bool { given.contains { $0.name == name } }
-  subscript(name: String) -> String? { given.last { $0.name == name }?.value }
-  func all(_ name: String) -> [String] { given.filter { $0.name == name }.map(\.value) }
+  func has(_ name: String) -> Bool { ordered.contains { $0.name == name } }
+  subscript(name: String) -> String? { ordered.last { $0.name == name }?.value }
+  func all(_ name: String) -> [String] { ordered.filter { $0.name == name }.map(\.value) }
 
   func number(_ name: String, of verb: String, default fallback: Int64) throws(Halt) -> Int64 {
     guard let text = self[name] else { return fallback }

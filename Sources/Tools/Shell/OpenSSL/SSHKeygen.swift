@@ -31,10 +31,10 @@ struct SSHKeygen: Command {
       _ = try system.readLine(prompt: "Enter passphrase (empty for no passphrase): ")
       _ = try system.readLine(prompt: "Enter same passphrase again: ")
     }
-    let key = try KeyMaking.make(options["b"] ?? "2048", for: file, name, &system)
+    let key = try OpenSSLKeyGeneration.make(options["b"] ?? "2048", for: file, name, &system)
     let blob =
       Self.lengthPrefixed(Array("ssh-rsa".utf8)) + Self.lengthPrefixed([1, 0, 1])
-      + Self.lengthPrefixed([0] + key.open.modulus)
+      + Self.lengthPrefixed([0] + key.publicKey.modulus)
     let user = system.session.variables["USER"] ?? "learner"
     let comment = options["C"] ?? "\(user)@\(system.hostName)"
     system.makeFolders(FilePath.split(system.absolute(file)).folder)

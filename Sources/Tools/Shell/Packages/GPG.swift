@@ -26,7 +26,7 @@ struct GPG: Command {
       system.print(key, terminator: "")
       return 0
     }
-    if system.known(path)?.isFile == true, !arguments.contains("--yes") {
+    if system.simulatedFile(path)?.isFile == true, !arguments.contains("--yes") {
       throw Self.failure("File exists")
     }
     if let problem = system.writeFile(path, key) {

@@ -45,7 +45,7 @@ struct LibrarySizes {
 
   func install(_ name: String, in folder: String, _ system: inout System) {
     let path: String = folder + "/contents"
-    guard system.known(path)?.isFile != true else { return }
+    guard system.simulatedFile(path)?.isFile != true else { return }
     let kilobytes: Int = Self.megabytes[name, default: 1] * 1000
     system.addNominalFile(path, kilobytes: kilobytes)
     guard let cache else { return }

@@ -5,13 +5,14 @@ import Files
 extension System {
   /// Does nothing on a machine, in an older transcript, or if the file exists or cannot be written.
   mutating func addNominalFile(_ path: String, kilobytes: Int, text: String = "") {
-    guard case .container = context.place, countsPackageSizes(), known(path)?.isFile != true else {
+    guard case .container = context.place, countsPackageSizes(), simulatedFile(path)?.isFile != true
+    else {
       return
     }
     var folder: String = ""
     for part in absolute(path).split(separator: "/").dropLast() {
       folder += "/" + part
-      if known(folder) == .folder { continue }
+      if simulatedFile(folder) == .folder { continue }
       guard makeFolder(folder) == nil else { return }
       _ = changeNode(at: folder) { $0.nominalSize = 0 }
     }

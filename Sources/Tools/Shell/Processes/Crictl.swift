@@ -111,8 +111,8 @@ struct Crictl: Command {
         let table = system.processes(ofContainer: container.place)
         rows.append([
           String(container.id.prefix(13)), container.name,
-          ProcessTime.tenths(table.reduce(0) { $0 + $1.cpu }) + "0",
-          ProcessTime.tenths(table.reduce(0) { $0 + $1.memory } / 100_000) + "MB",
+          ProcessFormat.tenths(table.reduce(0) { $0 + $1.cpu }) + "0",
+          ProcessFormat.tenths(table.reduce(0) { $0 + $1.memory } / 100_000) + "MB",
         ])
       }
       show(rows, &system)
@@ -227,7 +227,7 @@ struct Crictl: Command {
     var rows = [["IMAGE", "TAG", "IMAGE ID", "SIZE"]]
     for image in listing.images {
       let parts = image.name.split(separator: ":").map(String.init)
-      let size = ProcessTime.tenths(image.size / 100_000)
+      let size = ProcessFormat.tenths(image.size / 100_000)
       rows.append([
         parts.dropLast().joined(separator: ":"), parts.last ?? "", String(image.id.prefix(13)),
         size + "MB",

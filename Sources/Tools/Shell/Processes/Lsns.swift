@@ -20,7 +20,7 @@ struct Lsns: Command {
       throw .exit(1, "lsns: unknown namespace type: \(unknown)")
     }
     let task = try options.number("p")
-    let users = try Names.users(&system)
+    let users = try AccountNames.users(&system)
     let table = system.processTable()
     var spaces: [(inode: Int64, kind: String, members: [ProcessEntry])] = []
     for kind in all where types.isEmpty || types.contains(kind.name) {

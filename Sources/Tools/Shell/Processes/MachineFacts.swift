@@ -101,13 +101,13 @@ struct MachineFact: Command {
     let up = hours > 0 ? "\(hours):\(rest)" : "\(minutes) min"
     let seconds = String(now.unixSeconds % 60).leftPadded(to: 2, with: "0")
     system.print(
-      " \(ProcessTime.clock(now)):\(seconds) up \(up),  0 users,  load average: \(text), \(text), \(text)"
+      " \(ProcessFormat.clock(now)):\(seconds) up \(up),  0 users,  load average: \(text), \(text), \(text)"
     )
   }
 }
 
 /// `pidof` prints the PIDs of a program's processes, and `killall` sends them a signal.
-struct ProgramNumbers: Command {
+struct Pidof: Command {
   let name: String
 
   func run(
@@ -121,7 +121,7 @@ struct ProgramNumbers: Command {
         word = "-" + (words.popFirst() ?? "")
       }
       if word.hasPrefix("-") {
-        if let known = Interpretation.signalName(String(word.dropFirst())) {
+        if let known = ShellInterpreter.signalName(String(word.dropFirst())) {
           signal = known
         } else if word != "-q" {
           throw system.rejection(

@@ -34,7 +34,7 @@ struct NamespaceCommand {
       }
       let search: String = "command -v \(shellQuoted(program)) >/dev/null"
       guard try Self.run(search, in: network, input: "", &system) == 0 else {
-        system.report(MissingPrograms.limitation(onMachine: FilePath.plain(program)))
+        system.report(MissingPrograms.limitation(onMachine: FilePath.programName(program)))
         throw .exit(1, "exec of \"\(program)\" failed: No such file or directory")
       }
       let line: String = command.map(shellQuoted).joined(separator: " ")

@@ -12,7 +12,7 @@ struct Pgrep: Command {
     var words = arguments[...]
     var signal = "TERM"
     if name == "pkill", let first = words.first, first.hasPrefix("-"),
-      let known = Interpretation.signalName(String(first.dropFirst()))
+      let known = ShellInterpreter.signalName(String(first.dropFirst()))
     {
       signal = known
       words.removeFirst()

@@ -11,7 +11,7 @@ struct Ps: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.checked(Self.options(arguments), of: name)
-    let users = try Names.users(&system)
+    let users = try AccountNames.users(&system)
     let isBusybox = system.imageBase.isBusybox
     var table = system.processTable().sorted { $0.number < $1.number }
     if isBusybox, !options.has("o") {
@@ -86,7 +86,7 @@ struct Ps: Command {
 
   /// The processes that any of the options selects. By default, those of the current terminal.
   private static func selected(
-    of table: [ProcessEntry], _ options: Arguments, _ users: Names, currentPID: Int
+    of table: [ProcessEntry], _ options: Arguments, _ users: AccountNames, currentPID: Int
   ) -> [ProcessEntry] {
     if "eAax".contains(where: options.has) { return table }
     let numbers = options.list("p") + options.operands

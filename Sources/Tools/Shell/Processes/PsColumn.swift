@@ -26,7 +26,7 @@ struct PsColumn {
 
   /// Nil for an unknown column name.
   /// - Parameter memory: the machine's total memory in bytes.
-  init?(_ name: String, users: Names, memory: Int64, now: Instant) {
+  init?(_ name: String, users: AccountNames, memory: Int64, now: Instant) {
     func two(_ number: Int64) -> String { String(number).leftPadded(to: 2, with: "0") }
     func age(_ entry: ProcessEntry) -> Int64 { (now - entry.startedAt).count / 1000 }
     func used(_ entry: ProcessEntry) -> Int64 { age(entry) *| entry.cpu / 1000 }
@@ -41,17 +41,17 @@ struct PsColumn {
     case "c": self.init("C", right: 2) { String(min(99, $0.cpu / 10)) }
     case "%cpu", "pcpu":
       self.init("%CPU", right: 4) {
-        $0.cpu > 999 ? String($0.cpu / 10) : ProcessTime.tenths($0.cpu)
+        $0.cpu > 999 ? String($0.cpu / 10) : ProcessFormat.tenths($0.cpu)
       }
     case "%mem", "pmem":
-      self.init("%MEM", right: 4) { ProcessTime.tenths($0.memory *| 1000 / memory) }
+      self.init("%MEM", right: 4) { ProcessFormat.tenths($0.memory *| 1000 / memory) }
     case "vsz": self.init("VSZ", right: 6) { String($0.memory / 1024 * 3) }
     case "rss": self.init("RSS", right: 5) { String($0.memory / 1024) }
     case "tty", "tt", "tname": self.init(name == "tname" ? "TTY" : "TT", left: 8) { _ in "?" }
     case "s", "state": self.init("S", left: 1) { $0.state }
     case "stat": self.init("STAT", left: 4) { $0.state + ($0.number == 1 ? "s" : "") }
     case "stime", "start_time":
-      self.init(name == "stime" ? "STIME" : "START", left: 5) { ProcessTime.clock($0.startedAt) }
+      self.init(name == "stime" ? "STIME" : "START", left: 5) { ProcessFormat.clock($0.startedAt) }
     case "time": self.init("TIME", right: 8) { clock(used($0)) }
     case "bsdtime": self.init("TIME", right: 6) { "\(used($0) / 60):\(two(used($0) % 60))" }
     case "etime":
@@ -82,7 +82,7 @@ struct PsColumn {
 }
 
 /// Formats times and percentages for ps and top.
-enum ProcessTime {
+enum ProcessFormat {
   static func clock(_ instant: Instant) -> String {
     let minutes = instant.unixSeconds / 60 % 1440
     func two(_ number: Int64) -> String { String(number).leftPadded(to: 2, with: "0") }

@@ -139,7 +139,7 @@ struct Systemctl: Command {
       try system.set(unit: unit.name, running: false)
       try system.set(unit: unit.name, running: true)
     case "kill":
-      guard let signal = Interpretation.signalName(options["s"] ?? "TERM") else {
+      guard let signal = ShellInterpreter.signalName(options["s"] ?? "TERM") else {
         throw .exit(1, "Failed to parse signal string '\(options["s"] ?? "")'.")
       }
       if unit.isRunning { _ = try system.signal(number: unit.number, signal) }
@@ -222,7 +222,7 @@ struct Systemctl: Command {
       FilePath.split($0).name > FilePath.split($1).name
     }
     for path in dropIns + [UnitFiles.path(of: unit.name)] {
-      if case .file(let file)? = system.known(path), case .text(let text) = file.content,
+      if case .file(let file)? = system.simulatedFile(path), case .text(let text) = file.content,
         let line = text.split(separator: "\n").last(where: { $0.hasPrefix(key) })
       {
         return String(line.dropFirst(key.count))

@@ -27,7 +27,7 @@ struct Top: Command {
 
   private func show(_ system: inout System) throws(Halt) {
     let table = system.processTable()
-    let users = try Names.users(&system)
+    let users = try AccountNames.users(&system)
     let (total, used) = system.memory()
     let now = system.now()
     let running = table.count { $0.cpu > 0 }
@@ -42,18 +42,18 @@ struct Top: Command {
     }
     let seconds = String(now.unixSeconds % 60).leftPadded(to: 2, with: "0")
     system.print(
-      "top - \(ProcessTime.clock(now)):\(seconds) up \(minutes) min,  0 user,  load average: \(loadText), \(loadText), \(loadText)"
+      "top - \(ProcessFormat.clock(now)):\(seconds) up \(minutes) min,  0 user,  load average: \(loadText), \(loadText), \(loadText)"
     )
     system.print(
       "Tasks: \(String(table.count).leftPadded(to: 3)) total, \(String(max(1, running)).leftPadded(to: 3)) running, \(String(table.count - max(1, running)).leftPadded(to: 3)) sleeping,   0 stopped,   0 zombie"
     )
     let busy = min(1000, load * 1000 / capacity)
     system.print(
-      "%Cpu(s): \(ProcessTime.tenths(busy).leftPadded(to: 4)) us,  0.0 sy,  0.0 ni,\(ProcessTime.tenths(1000 - busy).leftPadded(to: 5)) id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st "
+      "%Cpu(s): \(ProcessFormat.tenths(busy).leftPadded(to: 4)) us,  0.0 sy,  0.0 ni,\(ProcessFormat.tenths(1000 - busy).leftPadded(to: 5)) id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st "
     )
     let cache = min(total - used, total / 6)
     func mebibytes(_ bytes: Int64) -> String {
-      ProcessTime.tenths((bytes * 10) >> 20).leftPadded(to: 8)
+      ProcessFormat.tenths((bytes * 10) >> 20).leftPadded(to: 8)
     }
     system.print(
       "MiB Mem : \(mebibytes(total)) total, \(mebibytes(total - used - cache)) free, \(mebibytes(used)) used, \(mebibytes(cache)) buff/cache     "
@@ -74,8 +74,8 @@ struct Top: Command {
         String(entry.memory * 3 / 1024).leftPadded(to: 7),
         String(entry.memory / 1024).leftPadded(to: 6),
         String(entry.memory / 2048).leftPadded(to: 6), entry.state,
-        ProcessTime.tenths(entry.cpu).leftPadded(to: 5),
-        ProcessTime.tenths(entry.memory * 1000 / max(1, total)).leftPadded(to: 5),
+        ProcessFormat.tenths(entry.cpu).leftPadded(to: 5),
+        ProcessFormat.tenths(entry.memory * 1000 / max(1, total)).leftPadded(to: 5),
         time.leftPadded(to: 9),
         program,
       ]
@@ -86,7 +86,7 @@ struct Top: Command {
 
 extension Top {
   private func showAsBusybox(
-    _ table: [ProcessEntry], _ users: Names, _ memory: (total: Int64, used: Int64),
+    _ table: [ProcessEntry], _ users: AccountNames, _ memory: (total: Int64, used: Int64),
     load: (sum: Int64, capacity: Int64, text: String), _ system: inout System
   ) {
     let cache = min(memory.total - memory.used, memory.total / 6)

@@ -207,7 +207,7 @@ extension Lexer {
 
   /// Scans `${…}`, starting after the opening brace.
   private mutating func braced(isQuoted: Bool) throws(SyntaxError) -> Parameter {
-    try deepen()
+    try increaseDepth()
     defer { depth -= 1 }
     var isLength = false
     if current == "#", let next = ahead(1), next != "}", !"-:=+?%#".unicodeScalars.contains(next) {
@@ -227,7 +227,7 @@ extension Lexer {
       guard current == "]" else { throw badSubstitution() }
       position += 1
     }
-    if isIndices, parameter.listSign == nil {
+    if isIndices, parameter.listSymbol == nil {
       throw bashOnly("${!NAME}", otherwise: badSubstitution())
     }
     parameter.isIndices = isIndices
@@ -281,14 +281,14 @@ extension Lexer {
   }
 
   /// Increments `depth` and enforces its limit. The caller decrements it afterward.
-  mutating func deepen() throws(SyntaxError) {
+  mutating func increaseDepth() throws(SyntaxError) {
     depth += 1
     if depth > Self.depthLimit { throw failure("too many levels of nesting") }
   }
 
   /// Parses the commands of `$(…)`, `<(…)` or `>(…)`, starting at the two opening characters.
   private mutating func substitution() throws(SyntaxError) -> Program {
-    try deepen()
+    try increaseDepth()
     defer { depth -= 1 }
     var parser = Parser(self)
     parser.lexer.position += 2
@@ -298,7 +298,7 @@ extension Lexer {
   }
 
   private mutating func backquoted(isQuoted: Bool) throws(SyntaxError) -> Program {
-    try deepen()
+    try increaseDepth()
     defer { depth -= 1 }
     var inner = String.UnicodeScalarView()
     position += 1
@@ -337,7 +337,7 @@ extension Lexer {
   {
     let start = position
     let startLine = line
-    try deepen()
+    try increaseDepth()
     defer { depth -= 1 }
     position += count
     var words: [Word] = []

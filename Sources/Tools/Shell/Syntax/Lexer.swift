@@ -188,7 +188,7 @@ struct Lexer {
   // MARK: Here-documents
 
   /// Registers a here-document whose body follows this line, and returns its index in `documents`.
-  mutating func request(_ delimiter: Word, stripsTabs: Bool) -> Int {
+  mutating func addHereDocument(_ delimiter: Word, stripsTabs: Bool) -> Int {
     var text = ""
     var isQuoted = false
     for part in delimiter.parts {

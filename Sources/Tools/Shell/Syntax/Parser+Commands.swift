@@ -1,11 +1,11 @@
 // Parses one command, simple or compound.
 extension Parser {
   mutating func statement() throws(SyntaxError) -> Statement {
-    try lexer.deepen()
+    try lexer.increaseDepth()
     defer { lexer.depth -= 1 }
     let kind: Statement.Kind
     try replaceAliases()
-    let keyword = try sign()
+    let keyword = try peekText()
     let line = lexer.line
     var isSymbol = false
     if case .symbol = try peek() { isSymbol = true }
@@ -58,16 +58,16 @@ extension Parser {
       let condition = try list(until: ["then"])
       try expect("then")
       branches.append((condition, try list(until: ["elif", "else", "fi"])))
-      if try takes("elif") { continue }
+      if try consume("elif") { continue }
       var otherwise: Program?
-      if try takes("else") { otherwise = try list(until: ["fi"]) }
+      if try consume("else") { otherwise = try list(until: ["fi"]) }
       try expect("fi")
-      return .choice(branches: branches, otherwise: otherwise)
+      return .ifClause(branches: branches, otherwise: otherwise)
     }
   }
 
   private mutating func loop() throws(SyntaxError) -> Statement.Kind {
-    let isUntil = try sign() == "until"
+    let isUntil = try peekText() == "until"
     let start: Int = lexer.tokenStart
     advance()
     let condition = try list(until: ["do"])
@@ -97,7 +97,7 @@ extension Parser {
     guard lexer.current == "(", let words = try lexer.arithmetic(skipping: 1, separator: ";"),
       words.count == 3
     else { throw lexer.failure("Bad for loop variable") }
-    _ = try takes(";")
+    _ = try consume(";")
     try skipNewlines()
     let line = lexer.line
     func item(_ kind: Statement.Kind, isNegated: Bool = false) -> Item {
@@ -118,7 +118,7 @@ extension Parser {
   private mutating func forClause() throws(SyntaxError) -> Statement.Kind {
     let start: Int = lexer.tokenStart
     advance()
-    if try takes("(") { return try arithmeticFor(from: start) }
+    if try consume("(") { return try arithmeticFor(from: start) }
     guard case .word(let word) = try peek(), let name = word.bare, isName(name) else {
       if case .end = try peek() { throw unexpected() }
       throw lexer.failure("Bad for loop variable")
@@ -126,7 +126,7 @@ extension Parser {
     advance()
     try skipNewlines()
     var words: [Word]?
-    if try takes("in") {
+    if try consume("in") {
       var list: [Word] = []
       while case .word(let word) = try peek() {
         list.append(word)
@@ -141,7 +141,7 @@ extension Parser {
       advance()
     }
     try skipNewlines()
-    return .each(name: name, words: words, body: try body())
+    return .forClause(name: name, words: words, body: try body())
   }
 
   private mutating func caseClause() throws(SyntaxError) -> Statement.Kind {
@@ -153,7 +153,7 @@ extension Parser {
     var cases: [(patterns: [Word], body: Program)] = []
     while true {
       try skipNewlines()
-      if try takes("esac") { return .match(subject, cases: cases) }
+      if try consume("esac") { return .caseClause(subject, cases: cases) }
       if case .symbol("(") = try peek() { advance() }
       var patterns: [Word] = []
       while true {
@@ -213,7 +213,7 @@ extension Parser {
   private mutating func function(
     _ name: String, from start: Int, line: Int
   ) throws(SyntaxError) -> Statement {
-    if try takes("(") { try expect(")") }
+    if try consume("(") { try expect(")") }
     try skipNewlines()
     let body = try statement()
     _ = try peek()
@@ -271,7 +271,7 @@ extension Parser {
     guard case .word(let word) = try peek() else { throw unexpected() }
     advance()
     if symbol == "<<" || symbol == "<<-" {
-      let number = lexer.request(word, stripsTabs: symbol == "<<-")
+      let number = lexer.addHereDocument(word, stripsTabs: symbol == "<<-")
       return Redirection(descriptor: descriptor, operator: symbol, target: .document(number))
     }
     return Redirection(descriptor: descriptor, operator: symbol, target: .file(word))

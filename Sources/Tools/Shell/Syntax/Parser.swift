@@ -47,7 +47,7 @@ struct Parser {
   mutating func advance() { hasToken = false }
 
   /// The text of the next token if it is an operator or an unquoted literal word; otherwise nil.
-  mutating func sign() throws(SyntaxError) -> String? {
+  mutating func peekText() throws(SyntaxError) -> String? {
     switch try peek() {
     case .word(let word): word.bare
     case .symbol(let symbol): symbol
@@ -56,14 +56,14 @@ struct Parser {
   }
 
   /// Consumes the next token if it is `expected`, and returns whether it did.
-  mutating func takes(_ expected: String) throws(SyntaxError) -> Bool {
-    guard try sign() == expected else { return false }
+  mutating func consume(_ expected: String) throws(SyntaxError) -> Bool {
+    guard try peekText() == expected else { return false }
     advance()
     return true
   }
 
   mutating func expect(_ expected: String) throws(SyntaxError) {
-    guard try takes(expected) else { throw unexpected(expecting: expected) }
+    guard try consume(expected) else { throw unexpected(expecting: expected) }
   }
 
   mutating func skipNewlines() throws(SyntaxError) {
@@ -109,7 +109,7 @@ struct Parser {
         if ends.isEmpty { return program }
         throw unexpected(expecting: ends.count == 1 ? ends[0] : nil)
       }
-      if let next = try sign() {
+      if let next = try peekText() {
         if ends.contains(next) { return program }
         if Self.closers.contains(next) {
           throw unexpected(expecting: ends.count == 1 ? ends[0] : nil)
@@ -123,7 +123,7 @@ struct Parser {
         advance()
       case .end: continue
       default:
-        if let next = try sign(), ends.contains(next) { return program }
+        if let next = try peekText(), ends.contains(next) { return program }
         throw unexpected(expecting: ends.count == 1 ? ends[0] : nil)
       }
     }
@@ -133,7 +133,7 @@ struct Parser {
     _ = try peek()
     let start = lexer.tokenStart
     var operands = [Item.Operand(runsOnSuccess: nil, pipeline: try pipeline())]
-    while let connector = try sign(), connector == "&&" || connector == "||" {
+    while let connector = try peekText(), connector == "&&" || connector == "||" {
       guard case .symbol = try peek() else { break }
       advance()
       try skipNewlines()
@@ -148,7 +148,7 @@ struct Parser {
 
   private mutating func pipeline() throws(SyntaxError) -> Pipeline {
     var isNegated = false
-    while try takes("!") { isNegated.toggle() }
+    while try consume("!") { isNegated.toggle() }
     var stages = [try statement()]
     while case .symbol("|") = try peek() {
       advance()

@@ -34,11 +34,11 @@ struct Statement: Sendable {
     case arithmetic(Word)
     case loop(Loop)
     /// `for NAME in WORDS`. Without `in`, `words` is nil and the positional parameters are used.
-    case each(name: String, words: [Word]?, body: Program)
+    case forClause(name: String, words: [Word]?, body: Program)
     /// `if`, with a branch for each `elif` too.
-    case choice(branches: [(condition: Program, body: Program)], otherwise: Program?)
+    case ifClause(branches: [(condition: Program, body: Program)], otherwise: Program?)
     /// `case WORD in … esac`.
-    case match(Word, cases: [(patterns: [Word], body: Program)])
+    case caseClause(Word, cases: [(patterns: [Word], body: Program)])
     /// A function definition, with its source text.
     case function(name: String, body: [Statement], text: String)
   }
@@ -130,7 +130,7 @@ struct Parameter: Sendable {
   var isIndices = false
 
   /// `@` or `*` if the parameter expands to all arguments or all elements of an array.
-  var listSign: String? { ["@", "*"].first { $0 == index?.bare ?? name } }
+  var listSymbol: String? { ["@", "*"].first { $0 == index?.bare ?? name } }
 }
 
 /// A syntax error, with the message that dash prints.

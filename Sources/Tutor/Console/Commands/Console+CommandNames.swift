@@ -5,11 +5,11 @@ import Shell
 
 extension Console {
   /// The machine whose shell gets the next line.
-  var promptPlace: Place { visited.last.map { .host($0) } ?? .workstation }
+  var promptPlace: Place { sshHosts.last.map { .host($0) } ?? .workstation }
 
   /// True when the word names a program, an alias or function of the learner's, or a debugger verb.
   package func has(command word: String) -> Bool {
-    let memory: ShellSession = world.memory(at: promptPlace)
+    let memory: ShellSession = world.shellSession(at: promptPlace)
     return Verbs.words.contains(word) || memory.aliases[word] != nil
       || memory.functions[word] != nil || settings.rules.hasProgram(word)
   }
@@ -36,7 +36,7 @@ extension Console {
     guard settings.rules.hasKubectlShortcut, line.utf8.count <= PartialLine.maximumLength else {
       return line
     }
-    let memory: ShellSession = world.memory(at: promptPlace)
+    let memory: ShellSession = world.shellSession(at: promptPlace)
     guard memory.functions["k"] == nil else { return line }
     let characters: [Character] = Array(line)
     var result: String = ""

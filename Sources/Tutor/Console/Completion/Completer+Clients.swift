@@ -93,7 +93,9 @@ extension Completer {
   /// The candidates for a placeholder in a usage line, such as `IMAGE` or `[CONTAINER...]`.
   private func values(for placeholder: String, _ path: [String], _ words: [String]) -> [Suggestion]
   {
-    let containers: [Suggestion] = (engine?.containers ?? []).map { ($0.name, $0.order.image) }
+    let containers: [Suggestion] = (engine?.containers ?? []).map {
+      ($0.name, $0.createOptions.image)
+    }
     let pulls: Bool = ["create", "pull", "run", "update"].contains(path.last)
     switch String(placeholder.drop { $0 == "[" }.prefix { !"[].".contains($0) }) {
     case "NAME" where placeholder.contains(":TAG"), "IMAGE", "SOURCE_IMAGE", "TARGET_IMAGE",
@@ -136,6 +138,8 @@ extension Completer {
     for case let path? in paths {
       if let services = document(at: path)?["services"]?.object { return services.map(\.key) }
     }
-    return (engine?.containers ?? []).compactMap { $0.order.labels["com.docker.compose.service"] }
+    return (engine?.containers ?? []).compactMap {
+      $0.createOptions.labels["com.docker.compose.service"]
+    }
   }
 }

@@ -31,7 +31,7 @@ struct Completer {
 
   var world: World { _read { yield console.world } }
   var current: String { line.current }
-  var session: ShellSession? { place.map { world.memory(at: $0) } }
+  var session: ShellSession? { place.map { world.shellSession(at: $0) } }
 
   /// The machine that the command runs on; nil in a container.
   var machine: String? {
@@ -101,12 +101,12 @@ struct Completer {
     if let machine { context.place = Place(machine: machine) }
     context.isTerminal = false
     var copy: World = world
-    var shell: ShellSession = copy.memory(at: context.place)
+    var shell: ShellSession = copy.shellSession(at: context.place)
     shell.aliases = StringMap()
     shell.functions = StringMap()
     shell.traps = [:]
-    copy.remember(shell, at: context.place)
-    var look = Look(command, context, in: copy)
+    copy.setShellSession(shell, at: context.place)
+    var look = ReadOnlyTrial(command, context, in: copy)
     _ = look.run()
     return look.pieces.filter { !$0.isError }.map(\.text).joined().split(separator: "\n")
   }

@@ -32,7 +32,7 @@ extension APIServer {
       return [(field, { reason })]
     }
     let check = ManifestCheck(type: type, manifest: manifest, minor: release.minor)
-    let misfits: [ManifestCheck.Fault] = check.misfits()
+    let misfits: [ManifestCheck.Fault] = check.schemaFaults()
     let unmatched: [ManifestCheck.Fault] = unmatchedSelector(in: manifest, isPatch: isPatch)
     guard misfits.isEmpty, !isPatch, var record = try? type.decode(manifest) else {
       return misfits + unmatched

@@ -51,7 +51,7 @@ package struct DraftCheck {
     // A Helm template is YAML only after it has been rendered.
     guard !text.contains("{{") else { return [] }
     if case let found = lookalikes(in: path), !found.isEmpty { return found }
-    let release: Release = console?.world.api.release ?? .usual
+    let release: Release = console?.world.api.release ?? .defaultRelease
     let (documents, error) = Manifest.reading(text, fallsBackToYAML: release.has(.yamlFallback))
     let twice = Reason(
       .command, .invalid(.file(path)),
@@ -72,7 +72,7 @@ package struct DraftCheck {
       console.map { !Completer($0, PartialLine(word: folder + "kustomization.y")).files().isEmpty }
       ?? false
     for document in documents where found.count < Self.limit {
-      if let start = document.place(of: ""), start.column > 1, document.value.object?.count == 1,
+      if let start = document.position(of: ""), start.column > 1, document.value.object?.count == 1,
         document.value["apiVersion"] != nil
       {
         let fix = Text("Remove its indentation", "去掉它的缩进")
@@ -92,7 +92,7 @@ package struct DraftCheck {
   }
 
   private func line(of field: String, in document: ManifestDocument) -> Int {
-    let line: Int = document.place(of: field)?.line ?? 1
+    let line: Int = document.position(of: field)?.line ?? 1
     // Without its colon and space, `key:value` is the value of the key on the line above.
     guard line < lines.count, lines[line - 1].trimmed.hasSuffix(":") else { return line }
     let next: String = lines[line].trimmed + " "

@@ -6,8 +6,8 @@ extension Console {
   ///   several words, or if the expansion has side effects.
   mutating func expanded(word: String) -> [String]? {
     guard word.contains(where: { "$`'\"".contains($0) }), Self.isOneWord(word) else { return nil }
-    var look = Look("echo " + word, context, in: world)
-    guard case .seen = look.run() else { return nil }
+    var look = ReadOnlyTrial("echo " + word, context, in: world)
+    guard case .readOnly = look.run() else { return nil }
     let words = look.pieces.filter { !$0.isError }.map(\.text).joined().split(
       whereSeparator: \.isWhitespace)
     guard words.count <= 1 else { return nil }
@@ -19,8 +19,8 @@ extension Console {
   mutating func expanded(_ arguments: [String]) -> [String] {
     let text: String = arguments.joined(separator: " ")
     guard text.contains(where: { "$`".contains($0) }) else { return arguments }
-    var look = Look("echo - " + text, context, in: world)
-    guard case .seen = look.run() else { return arguments }
+    var look = ReadOnlyTrial("echo - " + text, context, in: world)
+    guard case .readOnly = look.run() else { return arguments }
     running.pieces += look.pieces.filter(\.isError)
     return look.pieces.filter { !$0.isError }.map(\.text).joined()
       .split(whereSeparator: \.isWhitespace).dropFirst().map(String.init)

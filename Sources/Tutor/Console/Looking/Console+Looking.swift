@@ -10,23 +10,23 @@ import Typography
 // Runs read-only lines and verbs, which take no simulated time and leave nothing to undo.
 extension Console {
   /// Continues the trial run of a line; a line that turns out not to be read-only is run for real.
-  mutating func advance(_ look: Look) -> Advance? {
+  mutating func advance(_ look: ReadOnlyTrial) -> Advance? {
     var look = look
     switch look.run() {
     case .wantsFile(let path):
       running.activity = .looking(look)
       return .wantsFile(path)
-    case .seen where !isStill:
+    case .readOnly where !isClockPaused:
       running.filesRead = look.files
       start(look.line, isMarked: true)
-    case .seen:
+    case .readOnly:
       running.pieces += settings.isTerminal ? marked(look.pieces, of: look.line) : look.pieces
       running.exit = look.exitStatus
       collectNotes(from: look.world.limitations)
-      if let line = look.ended(at: timeline.place) { remember(line, in: look.world) }
+      if let line = look.ended(at: timeline.position) { remember(line, in: look.world) }
       keepShellState(of: look)
       running.activity = .idle
-    case .acts:
+    case .hasSideEffects:
       running.filesRead = look.files
       leaveTrace()
       start(look.line)
@@ -38,19 +38,19 @@ extension Console {
   private mutating func marked(_ output: [PrintedText], of line: String) -> [PrintedText] {
     guard output.allSatisfy({ !$0.isError }) else { return output }
     let text = output.map(\.text).joined()
-    let marked = recollection.marked(text, of: line, with: changeMark)
+    let marked = outputHistory.marked(text, of: line, with: changeMark)
     return marked == text ? output : [PrintedText(marked)]
   }
 
   /// Saves a finished process's output for comparison with the command's next run.
   /// - Returns: true if this method is responsible for the process's output, which it buffers until
   ///   the process ends and then prints with the changed lines marked.
-  mutating func recollect(_ pid: Int) -> Bool {
-    guard case (pid, let isHeld)? = running.recollected, let process = world.process(pid) else {
+  mutating func compareOutput(_ pid: Int) -> Bool {
+    guard case (pid, let isHeld)? = running.comparedProcess, let process = world.process(pid) else {
       return false
     }
     guard !process.isRunning else { return isHeld }
-    running.recollected = nil
+    running.comparedProcess = nil
     let output = marked(
       process.output.map { PrintedText($0.text, isError: $0.stream == .error) }, of: process.line)
     if isHeld {
@@ -61,7 +61,7 @@ extension Console {
   }
 
   /// The mark after an output line that has changed since it was last shown.
-  var changeMark: Recollection.Mark {
+  var changeMark: OutputHistory.Mark {
     guard !settings.isAccessible else {
       return .init(sign: Text("(changed)", "（有变化）")[language], legend: "")
     }
@@ -72,10 +72,10 @@ extension Console {
   }
 
   /// Copies the variables, working directory and `$?` from a trial run into the real world.
-  private mutating func keepShellState(of look: Look) {
+  private mutating func keepShellState(of look: ReadOnlyTrial) {
     let place = look.context.place
-    let before = place == .workstation ? promptSession : world.memory(at: place)
-    var after = look.memory
+    let before = place == .workstation ? promptSession : world.shellSession(at: place)
+    var after = look.shellSession
     guard after != before else { return }
     if timeline.isInPast {
       // A read-only line in the past must not start a new branch.
@@ -83,7 +83,7 @@ extension Console {
       if after == before { return }
     }
     if place == .workstation { debugger.keptDefinitions = nil }
-    timeline.inject(.remember(look.memory, place))
+    timeline.inject(.remember(look.shellSession, place))
   }
 
   /// A verb's output, wrapped between words to the terminal's width.
@@ -108,7 +108,7 @@ extension Console {
 
   /// Runs a verb and returns its output. During a trace, read-only verbs see the world at the packet's current hop.
   mutating func outcome(of verb: any ConsoleVerb, _ arguments: [String]) -> Outcome {
-    guard let hopWorld = scene, verb.onlyLooks else { return verb.run(arguments, &self) }
+    guard let hopWorld = worldAtHop, verb.onlyLooks else { return verb.run(arguments, &self) }
     var copy = self
     copy.timeline = Timeline(hopWorld)
     if !(verb is PictureVerb) { copy.debugger.traceWalk = nil }
@@ -116,7 +116,7 @@ extension Console {
   }
 
   /// The world at the traced packet's current hop; nil when no packet is traced.
-  var scene: World? {
+  var worldAtHop: World? {
     guard let frame = debugger.traceWalk?.scene else { return nil }
     var copy = timeline.world
     copy.show(frame.machines, at: frame.at)
@@ -132,13 +132,13 @@ extension Console {
           return item.injection.line != nil
         }
         past.go(to: TimelinePosition(events: item.events, injections: index))
-        return !snapshot.onlyLooked(line, context, in: past.world)
+        return !snapshot.isReadOnly(line, context, in: past.world)
       }
   }
 
   /// Makes everything so far permanent: `undo` does not go back past this point.
-  package mutating func stand() {
-    debugger.ground = timeline.place
+  package mutating func resetUndoLimit() {
+    debugger.undoLimit = timeline.position
     debugger.undone = []
   }
 }

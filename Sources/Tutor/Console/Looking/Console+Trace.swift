@@ -21,14 +21,14 @@ extension Console {
     case "map" where words.count == 1, "where" where words.count == 1:
       say(Outcome(picture: HopPage(walk, for: snapshot).map))
     case "help" where words.count == 1: say(Outcome(out: traceHelp))
-    case "undo" where !walk.isOfLesson, "redo" where !walk.isOfLesson:
+    case "undo" where !walk.isStartedByLesson, "redo" where !walk.isStartedByLesson:
       say(
         laidOut(
           .refused(
             Text(
               "You can't change anything during a trace. Type back for the previous hop, or exit to leave.",
               "跟踪不会改变任何东西。back 后退一步，exit 离开跟踪。")[language], exit: 1)))
-    case "exit" where words.count == 1 && !walk.isOfLesson: leaveTrace()
+    case "exit" where words.count == 1 && !walk.isStartedByLesson: leaveTrace()
     case let first?:
       // Listing another packet's frames is read-only too.
       if let verb = Verbs.find(first, words, rules: settings.rules), !verb.onlyLooks,
@@ -73,7 +73,7 @@ extension Console {
     } else if direction < 0 {
       say(Outcome(out: Text("This is the first hop.\n", "这是第一步。\n")[language]))
     } else {
-      if !walk.isOfLesson { debugger.traceWalk = nil }
+      if !walk.isStartedByLesson { debugger.traceWalk = nil }
       say(Outcome(out: Text("The trace is complete.\n", "跟踪结束。\n")[language]))
     }
     return true
@@ -95,7 +95,7 @@ extension Console {
   mutating func leaveTrace() {
     guard let walk = debugger.traceWalk else { return }
     debugger.traceWalk = nil
-    if !walk.isOfLesson {
+    if !walk.isStartedByLesson {
       say(Outcome(out: Text("(You have left the trace.)\n", "（已离开跟踪。）\n")[language]))
     }
   }

@@ -31,7 +31,7 @@ struct CaptureVerb: ConsoleVerb {
       }
       return console.endCapture(capture)
     default:
-      return console.misused(
+      return console.usageError(
         self, Text("capture takes a file and a command.", "capture 需要一个文件和一条命令。"))
     }
   }
@@ -84,7 +84,7 @@ extension Console {
     for frame in frames ?? PagedArray() {
       file.add(frame, comment: HopText.comment(frame, language))
     }
-    hand(out: run.path, file.bytes)
+    queueWrite(out: run.path, file.bytes)
     return Outcome(
       out: Text("\(file.count) frames to \(run.path)\n", "\(file.count) 帧写入 \(run.path)\n")[
         language])

@@ -12,7 +12,7 @@ struct ChangesVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard arguments.isEmpty else {
-      return console.misused(self, Text("changes takes no arguments.", "changes 不接受参数。"))
+      return console.usageError(self, Text("changes takes no arguments.", "changes 不接受参数。"))
     }
     return console.listChanges()
   }
@@ -40,7 +40,7 @@ struct MoveByChangesVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let count = console.count(arguments) else {
-      return console.misused(
+      return console.usageError(
         self,
         Text("\(names[0]) takes a whole number from 1 to 100000.", "\(names[0]) 接受 1 到 100000 的整数。")
       )

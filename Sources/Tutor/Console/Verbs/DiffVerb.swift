@@ -21,7 +21,7 @@ struct DiffVerb: ConsoleVerb {
     if let first = arguments.first {
       guard arguments.count == 1, let number = Int(first), (0...journal.count).contains(number)
       else {
-        return console.misused(
+        return console.usageError(
           self,
           Text(
             "diff takes the number of an event up to \(journal.count).",

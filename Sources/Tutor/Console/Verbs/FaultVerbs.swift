@@ -56,7 +56,7 @@ struct SlowVerb: ConsoleVerb {
     var delay: Int64 = 1_000_000
     if arguments.count == 2 {
       guard let microseconds = Console.microseconds(arguments[1]) else {
-        return console.misused(self, Text("SECONDS is a number such as 0.5.", "秒数形如 0.5。"))
+        return console.usageError(self, Text("SECONDS is a number such as 0.5.", "秒数形如 0.5。"))
       }
       delay = microseconds
     }
@@ -83,12 +83,12 @@ extension Console {
     _ fault: ComponentFault, _ arguments: [String], _ verb: any ConsoleVerb
   ) -> Outcome {
     guard let typed = arguments.first, arguments.count == 1 else {
-      return misused(verb, Text("Name one component.", "请指定一个组件。"))
+      return usageError(verb, Text("Name one component.", "请指定一个组件。"))
     }
     do throws(ProgramName.Problem) {
       let name = ProgramName(typed)
       let components = try name.components(in: world)
-      debugger.ground = min(debugger.ground, timeline.place)
+      debugger.undoLimit = min(debugger.undoLimit, timeline.position)
       for component in components { timeline.inject(.fault(component, fault, name: name.text)) }
       if !settings.isManual { running.activity = .settling(latest: world.now + Self.settlingTime) }
       if fault == .start, staysDown(components) {
@@ -99,7 +99,7 @@ extension Console {
       let several = count > 1 ? Text(" (\(count) of them)", "（共 \(count) 个）")[language] : ""
       return Outcome(out: Self.sentence(fault, name.text)[language] + several + "\n")
     } catch {
-      return misused(verb, error.text)
+      return usageError(verb, error.text)
     }
   }
 

@@ -20,14 +20,14 @@ struct LoadVerb: ConsoleVerb {
     guard let first = arguments.first, let count = Int(first), (1...Self.most).contains(count),
       (2...3).contains(arguments.count), let url = arguments.last
     else {
-      return console.misused(
+      return console.usageError(
         self,
         Text(
           "load takes a number up to \(Self.most) and a URL.",
           "load 需要一个不超过 \(Self.most) 的数和一个 URL。"))
     }
     var world = console.world
-    world.materialiseNetwork()
+    world.materializeNetwork()
     let named = arguments.count == 3 ? arguments[1] : nil
     let source = world.sender(named: named ?? Place.outsideName).name
     guard let target = TraceTarget(url, world, from: source), world.network != nil else {
@@ -37,7 +37,7 @@ struct LoadVerb: ConsoleVerb {
           "\(url) 不是这里的 Pod、地址、Service 或 URL。")[
             console.language], exit: 1)
     }
-    let isInside = world.isOfServices("\(target.address)")
+    let isInside = world.isClusterIP("\(target.address)")
     let asked = named ?? (isInside ? world.kubelets.names.first ?? "" : Place.outsideName)
     let (_, sender, problem) = world.sender(named: asked)
     guard let space = sender else { return .refused(problem[console.language], exit: 1) }

@@ -73,7 +73,7 @@ extension Console {
   }
 
   mutating func inject(_ fault: MachineFault) -> Outcome {
-    debugger.ground = min(debugger.ground, timeline.place)
+    debugger.undoLimit = min(debugger.undoLimit, timeline.position)
     timeline.inject(.machineFault(fault))
     if !settings.isManual { running.activity = .settling(latest: world.now + Self.settlingTime) }
     return Outcome(out: Self.sentence(fault)[language] + "\n")
@@ -89,7 +89,7 @@ extension Console {
     guard counts.contains(arguments.count), unknown == nil else {
       let invalid = unknown ?? arguments.joined(separator: " ")
       let command = verb.names[0]
-      return misused(
+      return usageError(
         verb,
         invalid.isEmpty
           ? Text("\(command) takes a machine.", "\(command) 需要指定机器。")

@@ -21,19 +21,19 @@ struct MapVerb: ConsoleVerb {
       return Outcome(picture: console.snapshot.clusterMap)
     }
     guard arguments.count <= 1 else {
-      return console.misused(self, Text("map takes one namespace.", "map 只接受一个命名空间。"))
+      return console.usageError(self, Text("map takes one namespace.", "map 只接受一个命名空间。"))
     }
     let scope = arguments.first ?? (console.world.isLaboratory ? "network" : "default")
     var panorama: Panorama
     if scope == "network" {
       var world = console.world
-      world.materialiseNetwork()
+      world.materializeNetwork()
       panorama =
         world.network.map { Panorama(of: $0.fabric, containers: world.dockerContainers) }
         ?? Panorama()
     } else {
       guard console.world.api.store.get(Namespace.self, ObjectKey("", scope)) != nil else {
-        return console.misused(self, Text("There is no namespace \(scope).", "没有命名空间 \(scope)。"))
+        return console.usageError(self, Text("There is no namespace \(scope).", "没有命名空间 \(scope)。"))
       }
       panorama = Panorama(of: console.world, namespace: scope)
       if arguments.isEmpty { panorama.addContainers(of: console.world) }
@@ -51,7 +51,7 @@ struct MapVerb: ConsoleVerb {
 }
 
 /// The last map of a scope that the learner saw, and the most recent one that differed from it.
-struct Glance: Sendable {
+struct MapHistory: Sendable {
   let scope: String
   let now: Panorama
   let before: Panorama?
@@ -60,11 +60,11 @@ struct Glance: Sendable {
 extension Console {
   /// Remembers the current map and returns the one from before the last change. Repeating `map` shows the same marks.
   fileprivate mutating func recordMap(_ panorama: Panorama, of scope: String) -> Panorama? {
-    let last = debugger.glances.first { $0.scope == scope }
+    let last = debugger.mapHistory.first { $0.scope == scope }
     var before = last?.now
     if let last, last.now == panorama { before = last.before }
-    debugger.glances.removeAll { $0.scope == scope }
-    debugger.glances.append(Glance(scope: scope, now: panorama, before: before))
+    debugger.mapHistory.removeAll { $0.scope == scope }
+    debugger.mapHistory.append(MapHistory(scope: scope, now: panorama, before: before))
     return before
   }
 }

@@ -13,7 +13,7 @@ struct MarkVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let name = arguments.first, arguments.count == 1, Int(name) == nil else {
-      return console.misused(
+      return console.usageError(
         self, Text("mark takes one name that is not a number.", "mark 接受一个非数字的名称。"))
     }
     console.timeline.mark(name)
@@ -33,7 +33,7 @@ struct BranchesVerb: ConsoleVerb {
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     var text = ""
     for (index, branch) in console.timeline.branches.enumerated() {
-      let mark = index == console.timeline.current ? "*" : " "
+      let mark = index == console.timeline.branchIndex ? "*" : " "
       let last = branch.injections.last { $0.injection.isTypedLine }?.injection.line
       text +=
         "\(mark) \(branch.name)  "
@@ -55,7 +55,7 @@ struct BranchVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let name = arguments.first, arguments.count == 1 else {
-      return console.misused(
+      return console.usageError(
         self, Text("branch takes one name; branches lists them.", "branch 接受一个名称；branches 可列出。"))
     }
     guard let index = console.timeline.branches.firstIndex(where: { $0.name == name }) else {
@@ -63,7 +63,7 @@ struct BranchVerb: ConsoleVerb {
         Text("There is no branch \(name); branches lists them.", "没有分支 \(name)；branches 可列出。")[
           console.language], exit: 1)
     }
-    if index != console.timeline.current { console.timeline.visit(index) }
+    if index != console.timeline.branchIndex { console.timeline.visit(index) }
     return Outcome(out: console.whereText())
   }
 }
@@ -77,23 +77,23 @@ struct UndoVerb: ConsoleVerb {
     "undo\n回到最近一行有改动的命令之前，只是查看的命令会跳过。redo 可再次前进。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    let here = console.timeline.place
+    let here = console.timeline.position
     let latest = console.promptSession
     let lines = console.timeline.lines.filter {
-      $0.before >= console.debugger.ground && $0.before < here
+      $0.before >= console.debugger.undoLimit && $0.before < here
         && !console.timeline.onlyPrinted(lineAt: $0.before)
     }
     for line in lines.reversed() {
       console.timeline.go(to: line.before)
       if case .line(let text, let context) = line.injection,
-        console.snapshot.onlyLooked(text, context, in: console.world)
+        console.snapshot.isReadOnly(text, context, in: console.world)
       {
         continue
       }
       console.debugger.keptDefinitions = (latest.aliases, latest.functions)
       let text = line.injection.line ?? ""
       console.debugger.undone.append(
-        Debugger.Undone(branch: console.timeline.current, tip: here, line: text))
+        Debugger.Undone(branch: console.timeline.branchIndex, tip: here, line: text))
       return Outcome(out: Text("undone: \(text)\n", "已撤销：\(text)\n")[console.language])
     }
     console.timeline.go(to: here)
@@ -111,7 +111,7 @@ struct RedoVerb: ConsoleVerb {
   let usage = Text("redo\nReverses the last undo.", "redo\n前进到 undo 之前的位置。")
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    guard let last = console.debugger.undone.popLast(), last.branch == console.timeline.current
+    guard let last = console.debugger.undone.popLast(), last.branch == console.timeline.branchIndex
     else {
       return .refused(Text("Nothing to redo.", "没有可重做的命令。")[console.language], exit: 1)
     }

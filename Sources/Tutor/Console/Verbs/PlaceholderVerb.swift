@@ -25,14 +25,14 @@ struct PlaceholderVerb: ConsoleVerb {
       } else if word == "--port" || word.hasPrefix("--port=") {
         let value: String = word == "--port" ? words.popFirst() ?? "" : String(word.dropFirst(7))
         guard let port = UInt16(value), port > 0 else {
-          return console.misused(
+          return console.usageError(
             self, Text("--port takes a number from 1 to 65535.", "--port 需要 1 到 65535 之间的数字。"))
         }
         ports.append(port)
       } else if word == "--as" || word.hasPrefix("--as=") {
         known = word == "--as" ? words.popFirst() ?? "" : String(word.dropFirst(5))
       } else if word.hasPrefix("-") {
-        return console.misused(self, Text("Unknown option \(word).", "未知选项 \(word)。"))
+        return console.usageError(self, Text("Unknown option \(word).", "未知选项 \(word)。"))
       } else if let problem = console.world.placeholderProblem(word) {
         return .refused(problem[console.language], exit: 1)
       } else {
@@ -40,7 +40,7 @@ struct PlaceholderVerb: ConsoleVerb {
       }
     }
     if known == "" || known != nil && !ports.isEmpty {
-      return console.misused(
+      return console.usageError(
         self,
         Text(
           "--as takes an image, and cannot be used with --port.", "--as 需要指定镜像，且不能与 --port 同时使用。"))
@@ -55,9 +55,9 @@ struct PlaceholderVerb: ConsoleVerb {
       return Outcome(out: Text("No image needs a placeholder.\n", "没有需要占位的镜像。\n")[console.language])
     }
     guard !images.isEmpty else {
-      return console.misused(self, Text("placeholder takes an image.", "placeholder 需要指定镜像。"))
+      return console.usageError(self, Text("placeholder takes an image.", "placeholder 需要指定镜像。"))
     }
-    console.debugger.ground = min(console.debugger.ground, console.timeline.place)
+    console.debugger.undoLimit = min(console.debugger.undoLimit, console.timeline.position)
     console.timeline.inject(
       .placeholders(images, known.map(ImageStandIn.image) ?? .placeholder(ports: ports)))
     if !console.settings.isManual {

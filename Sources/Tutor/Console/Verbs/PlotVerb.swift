@@ -33,7 +33,7 @@ struct PlotVerb: ConsoleVerb {
         words.removeFirst()
       case _ where name == nil && !word.hasPrefix("-"): name = word
       default:
-        return console.misused(
+        return console.usageError(
           self, Text("plot takes one HPA, and a duration such as 5m.", "plot 接受一个 HPA，时长的写法如 5m。"))
       }
     }

@@ -22,7 +22,7 @@ struct SSHVerb: ConsoleVerb {
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     let login = SSHLogin(arguments)
     guard let destination = login.host else {
-      return console.misused(self, Text("ssh takes a host.", "ssh 需要一个主机。"))
+      return console.usageError(self, Text("ssh takes a host.", "ssh 需要一个主机。"))
     }
     let name: String = console.world.machineName(for: destination, from: console.context.place)
     let found = console.world.hosts(named: name)
@@ -42,7 +42,7 @@ struct SSHVerb: ConsoleVerb {
       return .refused(problem, exit: 255)
     }
     if let note = login.otherUser.flatMap(ShellLimitations.otherUser) { console.report(note) }
-    console.visited.append(host.hasPrefix("node/") ? String(host.dropFirst(5)) : host)
+    console.sshHosts.append(host.hasPrefix("node/") ? String(host.dropFirst(5)) : host)
     return Outcome()
   }
 }
@@ -51,12 +51,12 @@ extension Console {
   /// Ends the SSH sessions on a machine that the current line has shut down, and those opened from there.
   mutating func closeLostConnections() {
     guard
-      let index = visited.firstIndex(where: { world.hasShutDown($0, since: running.lineStart.at) })
+      let index = sshHosts.firstIndex(where: { world.hasShutDown($0, since: running.lineStart.at) })
     else { return }
-    let host = visited[index]
+    let host = sshHosts[index]
     let status = running.exit
-    visited.removeSubrange(index...)
-    if visited.isEmpty { returnHome() }
+    sshHosts.removeSubrange(index...)
+    if sshHosts.isEmpty { returnHome() }
     let text = Text("Connection to \(host) closed by remote host.\n", "到 \(host) 的连接已被远程主机关闭。\n")
     say(Outcome(err: text[language], exit: status))
   }

@@ -15,7 +15,7 @@ struct SaveVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let name = arguments.first, arguments.count <= 2 else {
-      return console.misused(self, Text("save takes a file.", "save 需要一个文件。"))
+      return console.usageError(self, Text("save takes a file.", "save 需要一个文件。"))
     }
     guard let text = console.world.writtenText(name) else {
       return .refused(
@@ -24,7 +24,7 @@ struct SaveVerb: ConsoleVerb {
           "\(name) 不是在本会话中写的：如果有这个文件，它已经在磁盘上。")[console.language], exit: 1)
     }
     let target = arguments.last ?? name
-    console.hand(out: target, text.fileBytes)
+    console.queueWrite(out: target, text.fileBytes)
     console.running.activity = .saving(Saving(name: name, target: target, text: text))
     return Outcome()
   }

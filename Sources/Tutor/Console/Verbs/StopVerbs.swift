@@ -15,7 +15,7 @@ struct BreakVerb: ConsoleVerb {
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let text = arguments.first else { return Outcome(out: console.listStops()) }
     guard let stop = console.breakpoint(text) else {
-      return console.misused(
+      return console.usageError(
         self,
         Text(
           "\(text) is not a known actor, kind, object or event.",
@@ -39,7 +39,8 @@ struct WatchVerb: ConsoleVerb {
     guard let object = console.snapshot.object(in: arguments), object.rest.count == 1,
       let field = object.rest.first
     else {
-      return console.misused(self, Text("watch takes an object and a path.", "watch 接受一个对象和一个路径。"))
+      return console.usageError(
+        self, Text("watch takes an object and a path.", "watch 接受一个对象和一个路径。"))
     }
     let path = field.hasPrefix(".") ? field : "." + field
     console.addWatch(

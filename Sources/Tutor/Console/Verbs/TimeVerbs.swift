@@ -14,7 +14,7 @@ struct StepVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let count = console.count(arguments) else {
-      return console.misused(
+      return console.usageError(
         self, Text("step takes a whole number from 1 to 100000.", "step 接受 1 到 100000 的整数。"))
     }
     console.running.activity = .stepping(left: count, of: count)
@@ -32,14 +32,14 @@ struct BackVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let count = console.count(arguments) else {
-      return console.misused(
+      return console.usageError(
         self, Text("back takes a whole number from 1 to 100000.", "back 接受 1 到 100000 的整数。"))
     }
     guard !console.isAtBeginning else {
       return .refused(Text("This is the beginning.", "这里就是起点。")[console.language], exit: 1)
     }
     let visible = console.visibleTarget(back: count)
-    return console.travel(to: console.timeline.place(ofEvent: visible), .event)
+    return console.travel(to: console.timeline.position(ofEvent: visible), .event)
   }
 }
 
@@ -82,7 +82,7 @@ struct GotoVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     guard let target = arguments.first, arguments.count == 1 else {
-      return console.misused(
+      return console.usageError(
         self, Text("goto takes one event number or name.", "goto 接受一个事件编号或名称。"))
     }
     if let number = Int(target) {
@@ -94,7 +94,7 @@ struct GotoVerb: ConsoleVerb {
             "没有事件 \(number)：本分支有 \(range.lowerBound) 到 \(range.upperBound)。")[console.language],
           exit: 1)
       }
-      return console.travel(to: console.timeline.place(ofEvent: number), .whereabouts)
+      return console.travel(to: console.timeline.position(ofEvent: number), .position)
     } else if !console.timeline.go(toMark: target) {
       let known = console.timeline.marks.map(\.name).joined(separator: ", ")
       return .refused(
@@ -109,7 +109,7 @@ struct GotoVerb: ConsoleVerb {
 extension Console {
   /// True when there is no earlier point for `back` to go to.
   package var isAtBeginning: Bool {
-    timeline.place.events <= timeline.start && timeline.place.injections == 0
+    timeline.position.events <= timeline.start && timeline.position.injections == 0
   }
 
   /// Parses the optional count of a command such as `step`, which defaults to 1. Nil if invalid.
@@ -133,7 +133,7 @@ extension Console {
       say(Outcome(out: Text("No more events are pending.", "没有待处理的事件了。")[language] + "\n"))
     }
     running.activity = .idle
-    takeLeft()
+    collectBackgroundOutput()
   }
 
   /// The event number that `back` moves to. A background event that directly follows a foreground

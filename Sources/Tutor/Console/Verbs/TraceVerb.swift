@@ -30,14 +30,15 @@ struct TraceVerb: ConsoleVerb {
         || size != nil && option.hasPrefix("--size=")
     }
     guard isKnown, (0...60_000).contains(size ?? 0) else {
-      return console.misused(
+      return console.usageError(
         self,
         Text(
           "The options are --list, --no-headers, --bytes, --insecure, --size=BYTES.",
           "选项有 --list、--no-headers、--bytes、--insecure、--size=字节数。"))
     }
     guard isList ? arguments.count >= 2 : arguments.count == 2 else {
-      return console.misused(self, Text("trace takes a source and a destination.", "trace 需要两个位置。"))
+      return console.usageError(
+        self, Text("trace takes a source and a destination.", "trace 需要两个位置。"))
     }
     var world = console.world
     let flags: String = options.contains("--insecure") ? "-sk" : "-s"
@@ -71,7 +72,8 @@ struct TraceVerb: ConsoleVerb {
     let isRequest = isPage && !isList && trace.steps.contains { !$0.isResolution }
     var walk = TraceWalk(
       isRequest ? trace.withoutResolutions : trace, fabric,
-      title: console.aloud("\(arguments[0]) -> \(arguments[1])"), destination: destination)
+      title: console.forScreenReader("\(arguments[0]) -> \(arguments[1])"), destination: destination
+    )
     walk.address = request?.stages.address ?? target?.address
     walk.location =
       arguments.lazy.compactMap { $0.split(separator: "://").dropFirst().first }.first.map(

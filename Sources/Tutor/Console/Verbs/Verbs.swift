@@ -70,7 +70,7 @@ package enum Verbs {
 
 extension Console {
   /// A usage error for a verb.
-  func misused(_ verb: any ConsoleVerb, _ problem: Text) -> Outcome {
+  func usageError(_ verb: any ConsoleVerb, _ problem: Text) -> Outcome {
     snapshot.misused(verb.usage, problem)
   }
 }

@@ -28,9 +28,9 @@ extension WorldSetup {
   /// The largest cluster that Kubernetes supports.
   private static let nodeLimit = 5_000
 
-  package init(_ root: Value) throws(WorldFileError) { try self.init(root, FileReader(nil)) }
+  package init(_ root: Value) throws(WorldFileError) { try self.init(root, WorldFileReader(nil)) }
 
-  init(_ root: Value, _ reader: FileReader) throws(WorldFileError) {
+  init(_ root: Value, _ reader: WorldFileReader) throws(WorldFileError) {
     self.init()
     try reader.check(root, at: "", fields: Self.sections)
     if let format = root["format"]?.int, format != 1 {
@@ -109,7 +109,7 @@ extension WorldSetup {
   }
 
   /// Checks that the pod CIDR has a /24 for each node.
-  private func checkPodRange(_ reader: FileReader) throws(WorldFileError) {
+  private func checkPodRange(_ reader: WorldFileReader) throws(WorldFileError) {
     let bits = podRange.split(separator: "/").last.flatMap { Int($0) } ?? 16
     let room = 1 << (24 - bits)
     guard nodes.count > room else { return }
@@ -119,7 +119,9 @@ extension WorldSetup {
     )
   }
 
-  private mutating func readMachines(_ tree: Value, _ reader: FileReader) throws(WorldFileError) {
+  private mutating func readMachines(_ tree: Value, _ reader: WorldFileReader)
+    throws(WorldFileError)
+  {
     guard case .array(let machines) = tree, !machines.isEmpty else {
       throw reader.error("machines", "machines must list at least one machine")
     }
@@ -147,13 +149,13 @@ extension WorldSetup.NodeSetup {
   /// Applies a machine's fields, except its name. New labels are merged with the existing ones.
   /// - Parameter place: the machine's path in the file, for error messages.
   package mutating func update(with machine: Value, at place: String) throws(WorldFileError) {
-    try FileReader(nil).check(machine, at: place, fields: WorldSetup.machineFields)
+    try WorldFileReader(nil).check(machine, at: place, fields: WorldSetup.machineFields)
     let existing: StringMap = labels
-    try update(with: machine, at: place, FileReader(nil))
+    try update(with: machine, at: place, WorldFileReader(nil))
     for key in existing.keys where labels[key] == nil { labels[key] = existing[key] }
   }
 
-  fileprivate mutating func update(with machine: Value, at place: String, _ reader: FileReader)
+  fileprivate mutating func update(with machine: Value, at place: String, _ reader: WorldFileReader)
     throws(WorldFileError)
   {
     for (field, path) in [
@@ -190,13 +192,13 @@ extension WorldSetup.NodeSetup {
 }
 
 /// Reads typed fields from a world file. Errors include a line number if the document is known.
-struct FileReader {
+struct WorldFileReader {
   private let document: ManifestDocument?
 
   init(_ document: ManifestDocument?) { self.document = document }
 
   func error(_ path: String, _ problem: String) -> WorldFileError {
-    WorldFileError(line: document?.place(of: path)?.line, path: path, problem: problem)
+    WorldFileError(line: document?.position(of: path)?.line, path: path, problem: problem)
   }
 
   /// Throws unless `tree` is a mapping whose keys are all in `fields`.
@@ -224,7 +226,7 @@ struct FileReader {
   }
 
   func release(_ tree: Value?, _ path: String) throws(WorldFileError) -> Release {
-    guard let tree else { return .usual }
+    guard let tree else { return .defaultRelease }
     guard let release = Release(named: tree.string ?? tree.json()) else {
       throw error(path, "\(path) must be one of \(Release.supportedNames)")
     }

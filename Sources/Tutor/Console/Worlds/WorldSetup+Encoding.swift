@@ -9,7 +9,7 @@ extension WorldSetup {
       tree["network"] = ["laboratory": .string(laboratory.rawValue)]
       return tree
     }
-    if release != .usual { tree["kubernetes"] = .string(release.name) }
+    if release != .defaultRelease { tree["kubernetes"] = .string(release.name) }
     var cluster: Value = ["podCIDR": .string(podRange), "serviceCIDR": .string(serviceRange)]
     if !controlPlane.isEmpty { cluster["controlPlane"] = .string(controlPlane) }
     if storeMembers > 1 { cluster["etcdMembers"] = .int(Int64(storeMembers)) }

@@ -26,7 +26,7 @@ package enum Worlds {
     guard let text = EmbeddedFiles.text(path) else { return nil }
     do {
       let document: ManifestDocument = try StrictYAML.document(text)
-      return try WorldSetup(WorldIncludes.expand(document.value), FileReader(document))
+      return try WorldSetup(WorldIncludes.expand(document.value), WorldFileReader(document))
     } catch {
       preconditionFailure("\(path): \(error)")
     }

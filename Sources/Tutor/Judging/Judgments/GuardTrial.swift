@@ -38,7 +38,7 @@ struct GuardTrial: Sendable {
           ?? pod.hasGeneratedName
     }
     hasReplacedPods = !pods.isEmpty
-    self.scene.runUnseen(
+    self.scene.runAsAdministrator(
       Dictionary(grouping: pods) { $0.namespace }.sorted { $0.key < $1.key }.map {
         namespace, pods in
         "kubectl delete pods --now --wait=false -n \(namespace) "

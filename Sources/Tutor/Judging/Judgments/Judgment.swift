@@ -107,7 +107,7 @@ extension Check.Scene {
     guard isGuarded, checks.contains(where: { !$0.commands.isEmpty }) else { return nil }
     let home: String = console.settings.homeHost == nil ? ShellSession.home : "/root"
     var lines: [String] =
-      console.world.memory(at: console.homePlace).folder == home ? [] : ["cd " + home]
+      console.world.shellSession(at: console.homePlace).folder == home ? [] : ["cd " + home]
     if case .node(let file)? = console.world.files[console.homeDisk, home + "/.kube/config"],
       case .text(let text) = file.content, text.contains("namespace:")
     {
@@ -115,7 +115,7 @@ extension Check.Scene {
     }
     guard !lines.isEmpty else { return nil }
     var scene: Check.Scene = detached
-    scene.runUnseen(lines)
+    scene.runAsAdministrator(lines)
     return scene
   }
 
@@ -130,7 +130,7 @@ extension Check.Scene {
   }
 
   /// Runs commands as the administrator, without waiting for the cluster to react.
-  mutating func runUnseen(_ lines: [String]) {
+  mutating func runAsAdministrator(_ lines: [String]) {
     console.closeShells()
     console = consoleForChecking
     console.type(lines)

@@ -84,7 +84,7 @@ package struct SharedGuards: Sendable {
     var grants: [Grant] = judgment.scene.console.grants(since: start.value) ?? []
     // A check with an upper bound says exactly what its subject may have.
     for case let check as PermissionsCheck in judgment.goals.joined().map(\.body)
-    where check.most != nil {
+    where check.upperBound != nil {
       grants.removeAll { $0.isFor(check.user) }
     }
     for solution in solutions where !grants.isEmpty {

@@ -9,9 +9,9 @@ struct PermissionsCheck: CheckType {
   static let keys: [String] = ["permissions"]
 
   let user: User
-  let least: [Permission]
+  let lowerBound: [Permission]
   /// Nil without an upper bound.
-  let most: [Permission]?
+  let upperBound: [Permission]?
 
   init(_ entry: Entry, key: String) throws(LessonProblem) {
     try entry.only(key, "exactly", "atLeast", "atMost", "unchanged")
@@ -21,32 +21,35 @@ struct PermissionsCheck: CheckType {
     }
     switch try (rules("exactly"), rules("atLeast"), rules("atMost")) {
     case (let exact?, nil, nil):
-      least = exact
-      most = exact
+      lowerBound = exact
+      upperBound = exact
     case (nil, let lower, let upper) where lower != nil || upper != nil:
-      least = lower ?? []
-      most = upper
+      lowerBound = lower ?? []
+      upperBound = upper
     default: throw entry.problem("use one of exactly, unchanged, or atLeast and atMost")
     }
   }
 
   func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
     let console: Console = scene.console
-    guard let granted = console.permissions(of: user), granted.cover(least) else { return false }
-    guard let most else { return true }
-    return (most + (scene.beginning.console.permissions(of: user.stranger) ?? [])).cover(granted)
+    guard let granted = console.permissions(of: user), granted.cover(lowerBound) else {
+      return false
+    }
+    guard let upperBound else { return true }
+    return (upperBound + (scene.beginning.console.permissions(of: user.stranger) ?? [])).cover(
+      granted)
   }
 
   func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
     let console: Console = scene.console
     let granted: [Permission] = console.permissions(of: user) ?? []
     let common: [Permission] = scene.beginning.console.permissions(of: user.stranger) ?? []
-    let missing: [Permission] = least.filter { !granted.cover([$0]) }
+    let missing: [Permission] = lowerBound.filter { !granted.cover([$0]) }
     let excess: [Permission] = granted.filter {
-      !(common + (missing.isEmpty ? most ?? [] : [])).cover([$0])
+      !(common + (missing.isEmpty ? upperBound ?? [] : [])).cover([$0])
     }
-    guard missing.isEmpty, let most else {
-      let expected: String = (missing.isEmpty ? least : missing).text
+    guard missing.isEmpty, let upperBound else {
+      let expected: String = (missing.isEmpty ? lowerBound : missing).text
       return [
         Difference(
           user.identity, expected: Text("at least " + expected, "至少有 " + expected),
@@ -55,7 +58,7 @@ struct PermissionsCheck: CheckType {
     }
     return [
       Difference(
-        user.identity, expected: Text("at most " + most.text, "至多有 " + most.text),
+        user.identity, expected: Text("at most " + upperBound.text, "至多有 " + upperBound.text),
         found: Text("also " + excess.text, "还有 " + excess.text))
     ]
   }

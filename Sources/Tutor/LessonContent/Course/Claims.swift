@@ -12,7 +12,7 @@ package struct Claims: Sendable {
     package let english: String
     package let verdict: Verdict
     /// The corrected statement; for a claim that is right, an addition to it.
-    package let better: Text
+    package let correction: Text
     package let sources: [String]
     package let lesson: String
     package let step: String
@@ -39,7 +39,7 @@ extension Claims.Claim {
     words = try entry.required("words").string()
     english = try entry.required("english").string()
     verdict = try entry.required("verdict").choice(Claims.Verdict.self)
-    better = try entry.required("better").bothLanguages()
+    correction = try entry.required("better").bothLanguages()
     sources = try entry.required("source").lines()
     lesson = try entry.required("lesson").identifier()
     step = try entry.required("step").identifier()

@@ -4,7 +4,7 @@ import Tree
 
 extension LessonFiles {
   /// The default Kubernetes release for worlds.
-  var release: Release { releaseName.flatMap(Release.init(named:)) ?? .usual }
+  var release: Release { releaseName.flatMap(Release.init(named:)) ?? .defaultRelease }
 
   /// The parsed `course.yaml`. `Course` reports the problems in that file.
   private var courseRoot: Entry? {

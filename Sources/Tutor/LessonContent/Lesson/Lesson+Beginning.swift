@@ -15,7 +15,7 @@ extension LessonStart {
   package func console(seed: UInt64, _ language: Language) -> Console {
     var console = built(seed: seed, language).console
     console.timeline = Timeline(console.world)
-    console.settings.isLookingFree = true
+    console.settings.readsTakeNoTime = true
     return console
   }
 

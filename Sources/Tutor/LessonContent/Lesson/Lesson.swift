@@ -52,7 +52,7 @@ package struct LessonStart: Sendable {
   package var lines: [String] = []
   /// The files to put on the machine that has the prompt.
   package var files: [(path: String, text: String, isExecutable: Bool)] = []
-  var images: [OwnImage] = []
+  var images: [CustomImage] = []
   /// The files that were skipped in the source folders of its images and URLs.
   package internal(set) var omissions: [WorldFolder.Omission] = []
   /// The machine that has the prompt and the files, if it is not the workstation.

@@ -123,12 +123,12 @@ extension Question {
     wrong =
       try entry["wrong"]?.list().mapping { item throws(LessonProblem) in try item.word() } ?? []
     form = try entry.required("form").choice(AnswerForm.self)
-    truth = try Truth(answer, form)
-    if case .choices(let choices) = truth { options = choices.count }
+    answerSource = try AnswerSource(answer, form)
+    if case .choices(let choices) = answerSource { options = choices.count }
   }
 }
 
-extension Question.Truth {
+extension Question.AnswerSource {
   init(_ entry: Entry, _ form: AnswerForm) throws(LessonProblem) {
     guard entry.value.object != nil else {
       let parts: [Entry] = entry.value.array == nil ? [entry] : entry.items

@@ -11,7 +11,7 @@ extension Task {
       try entry[name]?.report("cannot be combined with verify")
     }
     solution = try (script == nil ? entry.required("solution") : entry["solution"])?.lines() ?? []
-    others =
+    alternativeSolutions =
       try entry["others"]?.list().mapping { item throws(LessonProblem) in try item.lines() } ?? []
     let hints = try entry["hints"]?.list().mapping(Hint.init) ?? []
     self.hints = hints
@@ -22,7 +22,8 @@ extension Task {
         guard hints.contains(where: { $0.id == draws }) else {
           throw item.problem("draws refers to the unknown hint \(draws)")
         }
-        return Attempt(lines: try item.required("lines").lines(), draws: draws, line: item.line)
+        return Attempt(
+          lines: try item.required("lines").lines(), expectedHint: draws, line: item.line)
       } ?? []
   }
 }

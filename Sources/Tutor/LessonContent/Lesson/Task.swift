@@ -17,7 +17,7 @@ package struct Task: Sendable {
   package struct Attempt: Sendable {
     package let lines: [String]
     /// The hint that this attempt must trigger.
-    package let draws: String
+    package let expectedHint: String
     package let line: Int?
   }
 
@@ -27,7 +27,7 @@ package struct Task: Sendable {
   package let hints: [Hint]
   package let solution: [String]
   /// Alternative solutions.
-  package let others: [[String]]
+  package let alternativeSolutions: [[String]]
   package let attempts: [Attempt]
   package let policy: TaskPolicy
 

@@ -72,7 +72,8 @@ extension Walk.Prediction {
       throw choices.problem("expected 2 to 8 events, one for each choice")
     }
     question = Question(
-      form: .choice, experiment: [], truth: .choices(next.map { ($0.letter, []) }), wrong: [],
+      form: .choice, experiment: [], answerSource: .choices(next.map { ($0.letter, []) }),
+      wrong: [],
       options: next.count)
   }
 }

@@ -46,8 +46,8 @@ package struct FollowUp: Sendable {
     var reader = AnswerReader.atPrompt(
       .choice, letters: order.indices.map(AnswerReader.letter),
       wordings: choices.map { $0.inlines(in: language).map(\.words).joined() })
-    reader.prompts = Language.allCases.map(ask.spoken)
-    reader.translations = choices.map { Language.allCases.map($0.spoken) }
+    reader.prompts = Language.allCases.map(ask.plainLine)
+    reader.translations = choices.map { Language.allCases.map($0.plainLine) }
     reader.listed = listed
     reader.codeLetters = zip(reader.letters, choices).filter {
       $1.inlines(in: language).isCodeExpression

@@ -45,10 +45,10 @@ package struct KeyPoint: Sendable {
   /// One rule for each language, which requires half of the point's terms that are not in the
   /// question.
   private func derivedRules(_ question: Prose) -> [Rule] {
-    let asked = Wording(Language.allCases.map(question.spoken).joined(separator: " "))
+    let asked = Wording(Language.allCases.map(question.plainLine).joined(separator: " "))
     return Language.allCases.map { language in
       var terms: [String] = []
-      for term in Self.terms(of: text.spoken(in: language))
+      for term in Self.terms(of: text.plainLine(in: language))
       where !terms.contains(term) && !asked.contains(Wording(term)) {
         terms.append(term)
       }
@@ -80,7 +80,7 @@ package struct KeyPoint: Sendable {
 
 extension Prose {
   /// The words without styles, on one line.
-  package func spoken(in language: Language) -> String {
+  package func plainLine(in language: Language) -> String {
     self[language].map { $0.inlines.map(\.words).joined() }.joined(separator: " ")
   }
 }

@@ -58,7 +58,7 @@ extension QuizQuestion {
     synonyms = letters.synonyms
     listed = try template.phrases(seed: seed)
     var question = Question(
-      form: form, experiment: try entry["run"]?.lines() ?? [], truth: truth, wrong: wrong)
+      form: form, experiment: try entry["run"]?.lines() ?? [], answerSource: truth, wrong: wrong)
     question.options = options.count
     question.places = places.count
     question.synonyms = try entry["synonyms"]?.lines() ?? []
@@ -78,7 +78,9 @@ private struct Letters {
 
   init(random: Random) { self.random = random }
 
-  mutating func truth(_ entry: Entry, _ form: AnswerForm) throws(LessonProblem) -> Question.Truth {
+  mutating func truth(_ entry: Entry, _ form: AnswerForm) throws(LessonProblem)
+    -> Question.AnswerSource
+  {
     switch form {
     case .number, .word, .list:
       let answer = try entry.required("answer")
@@ -98,7 +100,7 @@ private struct Letters {
 
   // MARK: Choices
 
-  private mutating func choices(_ entry: Entry) throws(LessonProblem) -> Question.Truth {
+  private mutating func choices(_ entry: Entry) throws(LessonProblem) -> Question.AnswerSource {
     let items = shuffled(try entry.required("choices").list())
     guard (2...8).contains(items.count) else { throw entry.problem("expected 2 to 8 choices") }
     for (_, item) in items {
@@ -116,7 +118,7 @@ private struct Letters {
     }
     if items.contains(where: { $0.entry["run"] != nil }) {
       let goal = try Check.list(entry.required("reach"))
-      return .roads(
+      return .commandChoices(
         try items.mapping { item throws(LessonProblem) in
           (item.id, try item.entry.required("run").lines())
         }, to: goal)
@@ -137,7 +139,7 @@ private struct Letters {
 
   // MARK: Order
 
-  private mutating func order(_ entry: Entry) throws(LessonProblem) -> Question.Truth {
+  private mutating func order(_ entry: Entry) throws(LessonProblem) -> Question.AnswerSource {
     let listed = try entry.required("items").list()
     guard (3...8).contains(listed.count) else { throw entry.problem("expected 3 to 8 items") }
     let listing = try entry["listing"]?.string()
@@ -167,7 +169,7 @@ private struct Letters {
 
   // MARK: Pairs
 
-  private mutating func match(_ entry: Entry) throws(LessonProblem) -> Question.Truth {
+  private mutating func match(_ entry: Entry) throws(LessonProblem) -> Question.AnswerSource {
     let pairs = try entry.required("pairs").list()
     guard (3...8).contains(pairs.count) else { throw entry.problem("expected 3 to 8 pairs") }
     let items = shuffled(pairs)

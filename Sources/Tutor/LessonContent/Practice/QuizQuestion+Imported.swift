@@ -23,7 +23,7 @@ extension QuizQuestion {
     let order = offered.map { _ in rest.remove(at: random.below(rest.count)) }
     let key = AnswerKey(card.content, order: order)
     var question = Question(
-      form: form, experiment: [], truth: .known(key.right.joined(separator: " ")), wrong: [])
+      form: form, experiment: [], answerSource: .known(key.right.joined(separator: " ")), wrong: [])
     question.options = offered.count
     question.places = items.count
     question.key = key

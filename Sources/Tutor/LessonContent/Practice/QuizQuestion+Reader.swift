@@ -18,7 +18,7 @@ extension QuizQuestion {
     reader.prompts = ask.plainTexts
     var right: [String] = []
     if question.form == .word || question.form == .list {
-      if case .known(let text) = question.truth { right = [text] }
+      if case .known(let text) = question.answerSource { right = [text] }
       reader.candidates = question.synonyms + question.wrong + right
     }
     // Imported questions follow Moodle's rules.

@@ -35,7 +35,7 @@ package struct QuizQuestion: Sendable {
   /// The card of a question with `grading: moodle`.
   package var imported: QuestionCard?
   /// The release of the empty cluster that a quiz starts with if its first question has no world.
-  package var release: Release = .usual
+  package var release: Release = .defaultRelease
   /// Other wordings of each option, in the order of their letters.
   var synonyms: [[String]] = []
   /// Other phrasings of the answers, from `phrases.yaml`.

@@ -29,7 +29,7 @@ package struct TaskSpec: Sendable {
   package let marks: [Mark]
   package let solution: [String]
   /// Alternative solutions.
-  package let others: [[String]]
+  package let alternativeSolutions: [[String]]
   package let attempts: [Attempt]
   package let policy: TaskPolicy
 
@@ -69,7 +69,9 @@ package struct TaskSpec: Sendable {
       guard faults.count < 2 else { return [] }
       return try (entry[name]?.list() ?? []) + (faults.first?[name]?.list() ?? [])
     }
-    others = try items("others").mapping { item throws(LessonProblem) in try item.lines() }
+    alternativeSolutions = try items("others").mapping { item throws(LessonProblem) in
+      try item.lines()
+    }
     attempts =
       try items("attempts").mapping { item throws(LessonProblem) in
         try item.only("lines", "earns")
@@ -92,7 +94,7 @@ package struct TaskSpec: Sendable {
   }
 
   package func guards(from start: DeferredConsole, atRest isAtRest: Bool = false) -> SharedGuards {
-    SharedGuards(policy, solutions: [solution] + others, start: start) {
+    SharedGuards(policy, solutions: [solution] + alternativeSolutions, start: start) {
       scene(of: $0, atRest: isAtRest)
     }
   }
@@ -116,7 +118,7 @@ package struct TaskSpec: Sendable {
     guard hasRestarts && share(of: earned) > 0 || share(of: later) > share(of: earned) else {
       return earned
     }
-    for scene in outlook.aftermath { later.intersect(with: judged(in: scene)) }
+    for scene in outlook.laterScenes { later.intersect(with: judged(in: scene)) }
     // A container that has just restarted may be up only briefly.
     if hasRestarts { earned.intersect(with: later) }
     return share(of: later) > share(of: earned) ? later : earned
@@ -157,7 +159,7 @@ extension Console {
   fileprivate mutating func resetLogin() {
     let session: ShellSession = leaveShells()
     var restored: World = world
-    restored.remember(session, at: homePlace)
+    restored.setShellSession(session, at: homePlace)
     restored.restoreKubeconfig()
     timeline = Timeline(restored)
   }
@@ -175,7 +177,7 @@ extension Console {
   /// - Returns: the home shell's state without the learner's aliases and functions.
   private mutating func leaveShells() -> ShellSession {
     for _ in 0..<8 where isElsewhere { type(["exit"]) }
-    var session: ShellSession = world.memory(at: homePlace)
+    var session: ShellSession = world.shellSession(at: homePlace)
     session.aliases = StringMap()
     session.functions = StringMap()
     return session
@@ -196,19 +198,19 @@ extension Console {
 
   /// Lets time pass without a trial run or checkpoints, which a copy that is thrown away does not need.
   fileprivate mutating func wait(seconds: Int) {
-    let wasLookingFree = settings.isLookingFree
-    settings.isLookingFree = false
+    let wasLookingFree = settings.readsTakeNoTime
+    settings.readsTakeNoTime = false
     timeline.reduceCheckpoints()
     type(["sleep \(seconds)"])
-    settings.isLookingFree = wasLookingFree
+    settings.readsTakeNoTime = wasLookingFree
   }
 
   /// Modifies the state of the home shell, and starts a new timeline.
   mutating func remember(_ change: (inout ShellSession) -> Void) {
     var world = world
-    var session = world.memory(at: homePlace)
+    var session = world.shellSession(at: homePlace)
     change(&session)
-    world.remember(session, at: homePlace)
+    world.setShellSession(session, at: homePlace)
     timeline = Timeline(world)
   }
 }

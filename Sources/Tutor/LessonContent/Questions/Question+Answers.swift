@@ -25,7 +25,7 @@ extension Question {
   package func right(after copy: Console, firstEvent start: Int) -> [String] {
     if let key { return key.right }
     let scene = Check.Scene(copy)
-    switch truth {
+    switch answerSource {
     case .count(let line): return [String(scene.output(of: line.forCounting).out.lineCount)]
     case .output(let line): return read(scene.output(of: line).out.trimmed) ?? []
     case .words(let line):
@@ -34,7 +34,7 @@ extension Question {
     case .choices(let choices):
       var cache: Check.OutputCache = [:]
       return choices.filter { $0.checks.allHold(in: scene, &cache) }.map(\.id)
-    case .roads(let roads, let goal):
+    case .commandChoices(let roads, let goal):
       return roads.filter { road in
         var trial = copy
         trial.type(road.lines)

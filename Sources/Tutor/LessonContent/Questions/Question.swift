@@ -6,7 +6,7 @@ import Judging
 /// computed by running commands in the simulation.
 package struct Question: Sendable {
   /// Where the right answer comes from, after the experiment.
-  package enum Truth: Sendable {
+  package enum AnswerSource: Sendable {
     /// How many lines a command prints.
     case count(String)
     /// The output of a command.
@@ -17,7 +17,7 @@ package struct Question: Sendable {
     case choices([(id: String, checks: [Check])])
     /// The choices whose commands make the checks hold. Each choice runs on its own copy of the
     /// world.
-    case roads([(id: String, lines: [String])], to: [Check])
+    case commandChoices([(id: String, lines: [String])], to: [Check])
     /// The items, sorted by when their events occur or where their lines appear in an output.
     case order([(id: String, moment: Moment)])
     /// A fixed answer that the simulation cannot compute. The file cites its source.
@@ -34,7 +34,7 @@ package struct Question: Sendable {
   package let form: AnswerForm
   /// The commands that reveal the answer.
   package let experiment: [String]
-  package let truth: Truth
+  package let answerSource: AnswerSource
   /// Common wrong answers.
   package let wrong: [String]
   /// The number of lettered options.
@@ -47,14 +47,14 @@ package struct Question: Sendable {
   package var key: AnswerKey?
 }
 
-extension Question.Truth {
+extension Question.AnswerSource {
   package var commands: [CheckedCommand] {
     switch self {
     case .count(let line): [CheckedCommand(text: line.forCounting, isCounted: true)]
     case .words(let line): [CheckedCommand(text: line, isCounted: true)]
     case .output(let line): [CheckedCommand(text: line)]
     case .choices(let choices): choices.flatMap(\.checks).flatMap(\.commands)
-    case .roads(_, let goal): goal.flatMap(\.commands)
+    case .commandChoices(_, let goal): goal.flatMap(\.commands)
     case .order(let items):
       items.compactMap { item -> CheckedCommand? in
         guard case .line(_, let command) = item.moment else { return nil }

@@ -25,7 +25,7 @@ extension LessonStart {
       return try entry.report("a world can have \(Self.mostImages) images of its own")
     }
     for item in custom {
-      let image: OwnImage = try image(item, folder: folder, course)
+      let image: CustomImage = try image(item, folder: folder, course)
       var registry: ImageRegistry = setup.registry ?? ImageRegistry()
       if let problem = image.add(to: &registry) { try item.report(problem) }
       setup.registry = registry
@@ -34,22 +34,23 @@ extension LessonStart {
   }
 
   private mutating func image(_ item: Entry, folder: String, _ course: LessonFiles)
-    throws(LessonProblem) -> OwnImage
+    throws(LessonProblem) -> CustomImage
   {
     try item.only("name", "build", "files", "as")
     let name: String = try item.required("name").string()
-    guard ImageRegistry.invalidity(of: name) == nil else {
+    guard ImageRegistry.referenceError(of: name) == nil else {
       throw item.problem("\(name) is not a valid image name")
     }
     guard ["build", "files", "as"].count(where: { item[$0] != nil }) == 1 else {
       throw item.problem("expected one of build, files and as")
     }
-    if let other = item["as"] { return OwnImage(name: name, source: .image(try other.string())) }
+    if let other = item["as"] { return CustomImage(name: name, source: .image(try other.string())) }
     guard let build = item["build"] else {
-      return OwnImage(name: name, source: .files(try Self.files(of: item, folder: folder, course)))
+      return CustomImage(
+        name: name, source: .files(try Self.files(of: item, folder: folder, course)))
     }
     let context: [(path: String, text: String)] = try contents(ofFolder: build, in: folder, course)
-    return OwnImage(
+    return CustomImage(
       name: name, source: .files(context.map { ($0.path, $0.text, $0.text.hasPrefix("#!")) }))
   }
 

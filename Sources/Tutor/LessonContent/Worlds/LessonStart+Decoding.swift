@@ -188,7 +188,7 @@ extension LessonStart {
   ) throws(LessonProblem) {
     for item in try entry["objects"]?.list() ?? [] {
       if isLenient, item.value.string == nil {
-        setup.objects.append(setup.release.version(item.value, from: .usual))
+        setup.objects.append(setup.release.version(item.value, from: .defaultRelease))
         continue
       }
       if item.value.object != nil {
@@ -216,7 +216,8 @@ extension LessonStart {
       if !errors.isEmpty { documents = [] }
       for document in documents {
         do throws(StrictYAMLError) { try add(document.value) } catch {
-          errors.append(StrictYAMLError(line: document.place(of: "")?.line, problem: error.problem))
+          errors.append(
+            StrictYAMLError(line: document.position(of: "")?.line, problem: error.problem))
         }
       }
       return errors

@@ -66,9 +66,9 @@ extension LessonStart {
     }
     if !isManual { console.settings.typingTime = Console.sandboxTypingTime }
     console.settings.isManual = isManual
-    console.settings.isLookingFree = true
+    console.settings.readsTakeNoTime = true
     console.settings.isSandbox = true
-    console.surroundings = surroundings
+    console.sessionSettings = surroundings
     return (console, problems)
   }
 }

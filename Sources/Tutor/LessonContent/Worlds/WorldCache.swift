@@ -12,7 +12,7 @@ package final class WorldCache: Sendable {
     /// The world as its file describes it, or in full if it names other files.
     let definition: Value
 
-    var release: Release = .usual
+    var release: Release = .defaultRelease
     var hostedDNS: Bool = false
     /// True if the world has cluster DNS only because its checks need it.
     var addsDNS: Bool = false

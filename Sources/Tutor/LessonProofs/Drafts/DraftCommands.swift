@@ -37,8 +37,9 @@ package struct DraftCommands {
     let old: Timeline = before.timeline
     let new: Timeline = after.timeline
     // Skip failed lines and commands that only move through the timeline or export it.
-    guard let program = words.first, after.exit == 0, new.place.injections > old.place.injections,
-      new.current != old.current || !old.isInPast,
+    guard let program = words.first, after.exit == 0,
+      new.position.injections > old.position.injections,
+      new.branchIndex != old.branchIndex || !old.isInPast,
       !["forward", "step", "s", "continue", "c", "finish", "branch", "goto", "save", "capture"]
         .contains(program)
     else { return }
@@ -57,13 +58,13 @@ package struct DraftCommands {
         program == "kubectl" ? "kubectl replace -f -" : "cat > \(words[words.count - 1])"
       line = "\(command) <<'END_OF_FILE'\n\(text)\(text.hasSuffix("\n") ? "" : "\n")END_OF_FILE"
     }
-    if before.isAwayFromHome, let host = before.visited.last {
+    if before.isAwayFromHome, let host = before.sshHosts.last {
       let folder: String = before.location.folder
       line =
         "ssh \(host) "
         + shellQuoted((folder == "/root" ? "" : "cd \(shellQuoted(folder)) && ") + line)
     }
-    commands.append(Command(line: line, branch: new.current, end: new.place))
+    commands.append(Command(line: line, branch: new.branchIndex, end: new.position))
   }
 
   /// Returns the commands that led to the console's state, excluding those that were undone.
@@ -79,7 +80,7 @@ package struct DraftCommands {
   }
 
   private static func shellState(of console: Console) -> ShellSession {
-    var session: ShellSession = console.world.memory(at: console.homePlace)
+    var session: ShellSession = console.world.shellSession(at: console.homePlace)
     session.status = 0
     session.variables["_"] = nil
     session.variables["PIPESTATUS"] = nil

@@ -69,12 +69,12 @@ extension Question {
     var parts: [String] = copy.failures(of: experiment)
     if withCause, parts.isEmpty, let cause = copy.cause(in: .english) { parts.append(cause) }
     let scene = Check.Scene(copy)
-    switch truth {
+    switch answerSource {
     case .choices(let choices):
       for choice in choices {
         parts += choice.checks.failures(in: scene).map { "choice \(choice.id): \($0.message)" }
       }
-    case .roads(let roads, let goal):
+    case .commandChoices(let roads, let goal):
       for road in roads {
         var other: Console = copy
         other.type(road.lines)

@@ -18,8 +18,8 @@ extension CommandAudit {
     of question: Question, right: [String], stated: [String] = [], in log: [CommandLog.Line],
     from start: Console
   ) {
-    let commands: [CheckedCommand] = question.truth.commands
-    if case .roads(let roads, _) = question.truth {
+    let commands: [CheckedCommand] = question.answerSource.commands
+    if case .commandChoices(let roads, _) = question.answerSource {
       for line in log { check(roads.flatMap(\.lines), in: [line]) }
     }
     for line in log where line.isCheck {
@@ -28,7 +28,7 @@ extension CommandAudit {
       checkHeader(of: line, isCounted: uses.contains(where: \.isCounted))
       // A command that succeeds for another choice is meant to fail for this one.
       if log.contains(where: { $0.isCheck && $0.text == line.text && $0.hasSucceeded }) { continue }
-      let failures: [FailedCommand] = unexpected(in: line, seeking: uses.flatMap(\.sought))
+      let failures: [FailedCommand] = unexpected(in: line, seeking: uses.flatMap(\.expectedStrings))
       let decidesAnswer: Bool =
         (stated.isEmpty || stated != right) && question.depends(on: line.text, for: right)
       if decidesAnswer,
@@ -59,8 +59,8 @@ extension CommandAudit {
     func workedBefore() -> Bool {
       CommandLog.record { _ = Check.Scene(start).output(of: line.text) }.allSatisfy(\.hasSucceeded)
     }
-    switch question.truth {
-    case .choices, .roads:
+    switch question.answerSource {
+    case .choices, .commandChoices:
       let names: [Substring] = question.experiment.flatMap(\.shellNames)
       return failure.isFailedRequest || failure.isRemote
         || line.rejections.contains { $0.code != 404 || names.contains($0.name[...]) }
@@ -82,7 +82,7 @@ extension Question {
   /// True if the correct answer depends on the command. False only for a single-choice question
   /// whose correct choice does not use the command in its checks.
   fileprivate func depends(on command: String, for right: [String]) -> Bool {
-    guard form == .choice, case .choices(let choices) = truth,
+    guard form == .choice, case .choices(let choices) = answerSource,
       let choice = choices.first(where: { [$0.id] == right })
     else { return true }
     let commands: [CheckedCommand] = choice.checks.flatMap(\.commands)

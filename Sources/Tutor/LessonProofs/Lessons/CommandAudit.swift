@@ -51,7 +51,7 @@ struct CommandAudit {
     for line in log {
       let uses: [CheckedCommand] = commands.filter { $0.text == line.text }
       guard !uses.isEmpty else { continue }
-      let failures: [FailedCommand] = unexpected(in: line, seeking: uses.flatMap(\.sought))
+      let failures: [FailedCommand] = unexpected(in: line, seeking: uses.flatMap(\.expectedStrings))
       if let failure = failures.first(where: { !$0.isHandled && !$0.isFailedRequest }) {
         report(failure, in: line, as: .advice)
       }

@@ -107,7 +107,7 @@ package struct CourseChecker: Sendable {
       {
         fail(claim, "\(claim.lesson) has no step \(claim.step)")
       }
-      let texts = [claim.words, claim.english, claim.better.english, claim.better.chinese]
+      let texts = [claim.words, claim.english, claim.correction.english, claim.correction.chinese]
       if texts.contains(where: { $0.trimmed.isEmpty }) || claim.sources.isEmpty {
         fail(claim, "words, english, better and source must not be empty")
       }

@@ -32,10 +32,10 @@ extension LessonProof {
     guard walkthrough.language == lesson.languages.first || isSound else { return }
     let step: Step = walkthrough.step
     let cause: String? = walkthrough.console.cause(in: options.language)
-    if folds(walkthrough) { return }
+    if mergeIntoRootFailure(walkthrough) { return }
     guard !explainedSteps.contains(step.id) else { return fail(line, message) }
     explainedSteps.insert(step.id)
-    var start: Console = walkthrough.beginning
+    var start: Console = walkthrough.consoleAtStepStart
     let error: String? = start.failures(of: step.lines).first
     // The finding of a question or a task already includes the errors of its commands.
     let reason: String? =
@@ -55,7 +55,7 @@ extension LessonProof {
   }
 
   /// If the current failure results from the last root failure, counts it there and returns true.
-  mutating func folds(_ walkthrough: Walkthrough) -> Bool {
+  mutating func mergeIntoRootFailure(_ walkthrough: Walkthrough) -> Bool {
     let step: Step = walkthrough.step
     guard let last = rootFailures.last, last.world == worldIndex(walkthrough),
       last.step != step.id || step.kind == .walk,
@@ -84,7 +84,7 @@ extension LessonProof {
   /// time is the reason, lists the changes that are most similar to the pause's pattern.
   func nearestChanges(to pattern: EventPattern?, in walkthrough: Walkthrough) -> String {
     guard let pattern else { return "" }
-    var console: Console = walkthrough.beginning
+    var console: Console = walkthrough.consoleAtStepStart
     console.type(walkthrough.step.lines)
     let world: World = console.world
     // One pattern for each field, to score similarity. The kind of change counts twice.
@@ -94,7 +94,7 @@ extension LessonProof {
     parts[2].kind = pattern.kind
     parts[3].name = pattern.name
     parts[4].actor = pattern.actor
-    let changes: [VisibleChange] = console.changes(since: walkthrough.beginning)
+    let changes: [VisibleChange] = console.changes(since: walkthrough.consoleAtStepStart)
     if pattern.change != nil, changes.contains(where: { pattern.matches($0, world) }) {
       return "; its change occurs only before the previous pause"
     }

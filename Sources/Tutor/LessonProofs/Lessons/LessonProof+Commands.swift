@@ -62,7 +62,9 @@ extension LessonProof {
     of question: Question, _ source: Entry?, named name: String, asked blocks: [Block],
     _ walkthrough: Walkthrough, from start: Console
   ) {
-    guard walkthrough.language == lesson.languages.first, question.truth.isComputed else { return }
+    guard walkthrough.language == lesson.languages.first, question.answerSource.isComputed else {
+      return
+    }
     let answer: String = walkthrough.truth.map { letter in
       blocks.choices.first { $0.letter == letter }.map { "\(letter) (\($0.wording.squeezed))" }
         ?? letter
@@ -75,7 +77,7 @@ extension LessonProof {
     } else if isPrediction, !isBuiltIn {
       proof.predictions.append(key)
     }
-    guard !question.truth.commands.isEmpty else { return }
+    guard !question.answerSource.commands.isEmpty else { return }
     let log: [CommandLog.Line] = CommandLog.record {
       _ = question.right(after: walkthrough.console, firstEvent: start.world.journal.count)
     }

@@ -20,7 +20,7 @@ extension LessonProof {
 
   /// Runs each detour at each step, and checks that the next step is still reachable and has the
   /// same correct answer.
-  mutating func wander() {
+  mutating func checkDetours() {
     var walkthrough = Walkthrough(lesson)
     for (index, step) in lesson.steps.enumerated() {
       var next: Walkthrough = walkthrough
@@ -60,9 +60,9 @@ extension LessonProof {
 
   /// Checks that resuming from the earlier steps' results alone, as after the lesson has changed,
   /// gives the same position, correct answer and score.
-  mutating func checkReturn(to step: Step, _ walkthrough: Walkthrough) {
+  mutating func checkResume(to step: Step, _ walkthrough: Walkthrough) {
     var resumed = Walkthrough(lesson, SessionSettings(language: walkthrough.language))
-    resumed.goOn(after: walkthrough.items)
+    resumed.resume(after: walkthrough.items)
     count("resume points")
     let parts = [
       (

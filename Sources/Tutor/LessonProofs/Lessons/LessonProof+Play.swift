@@ -32,11 +32,13 @@ extension LessonProof {
         leave(&walkthrough)
         continue
       }
-      if takesDetours, isSound { checkReturn(to: step, walkthrough) }
+      if takesDetours, isSound { checkResume(to: step, walkthrough) }
       let source: Entry = entry(of: step)
       let start: String = "at the start of \(step.id)"
       var atStart: Walkthrough = walkthrough
-      if walkthrough.currentWalk?.autostarts == true { atStart.console = atStart.beginning }
+      if walkthrough.currentWalk?.autostarts == true {
+        atStart.console = atStart.consoleAtStepStart
+      }
       checkClaims(step.needs, "needs", of: source, atStart, start)
       checkClaims(step.claims, "claims", of: source, atStart, start)
       if !options.isQuick { checkLive(of: step, atStart, language) }
@@ -204,7 +206,8 @@ extension LessonProof {
     if question.wrong.isEmpty {
       fail(as: .style, step.line, "\(step.id): list at least one common wrong answer in wrong")
     }
-    if case .choices(let choices) = question.truth, question.wrong.count + 1 < choices.count {
+    if case .choices(let choices) = question.answerSource, question.wrong.count + 1 < choices.count
+    {
       fail(as: .style, step.line, "\(step.id): list every incorrect choice in wrong")
     }
     for wrong in question.wrong {
@@ -261,7 +264,7 @@ extension LessonProof {
     _ task: Task, _ step: Step, _ name: String, _ lines: [String], from start: Console,
     to end: Walkthrough
   ) {
-    if folds(end) { return }
+    if mergeIntoRootFailure(end) { return }
     var console: Console = start
     for message in console.failures(of: lines) {
       fail(step.line, "\(step.id): in \(name), \(message)")
@@ -288,7 +291,7 @@ extension LessonProof {
     if !task.hints.contains(where: \.when.isEmpty) {
       fail(as: .style, step.line, "\(step.id): add a general hint, without a when condition")
     }
-    for (number, solution) in zip(1..., task.others) {
+    for (number, solution) in zip(1..., task.alternativeSolutions) {
       var copy = walkthrough
       let log: [CommandLog.Line] = CommandLog.record { for line in solution { copy.type(line) } }
       count("alternative solutions")
@@ -301,7 +304,7 @@ extension LessonProof {
     }
     for attempt in task.attempts {
       var copy = walkthrough
-      copy.surroundings.isHeadless = true
+      copy.sessionSettings.isHeadless = true
       for line in attempt.lines { copy.type(line) }
       count("wrong attempts")
       if copy.phase == .over {
@@ -314,13 +317,13 @@ extension LessonProof {
         fail(attempt.line, "after this attempt, a difference is hard to read: " + text)
       }
       if copy.hints.last == nil { copy.type("done") }
-      if !step.showsBeforeResult(part: "hint " + attempt.draws) {
-        auditText(copy) { $0 == "hint " + attempt.draws }
+      if !step.showsBeforeResult(part: "hint " + attempt.expectedHint) {
+        auditText(copy) { $0 == "hint " + attempt.expectedHint }
       }
-      if copy.hints.last != attempt.draws {
+      if copy.hints.last != attempt.expectedHint {
         fail(
           attempt.line,
-          "this attempt triggers \(copy.hints.last ?? "no hint"), but draws expects \(attempt.draws): \(attempt.lines.joined(separator: "; "))"
+          "this attempt triggers \(copy.hints.last ?? "no hint"), but draws expects \(attempt.expectedHint): \(attempt.lines.joined(separator: "; "))"
         )
       }
     }

@@ -91,8 +91,10 @@ extension LessonProof {
     var expected: [String] = []
     switch step.content {
     case .predict(let question), .question(let question):
-      if case .choices(let choices) = question.truth { expected = choices.map(\.id) }
-      if case .known = question.truth, [.choice, .choices].contains(question.form) { return }
+      if case .choices(let choices) = question.answerSource { expected = choices.map(\.id) }
+      if case .known = question.answerSource, [.choice, .choices].contains(question.form) {
+        return
+      }
     case .text, .walk, .task: break
     }
     if written != expected {

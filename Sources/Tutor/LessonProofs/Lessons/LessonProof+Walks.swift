@@ -51,7 +51,7 @@ extension LessonProof {
         auditAnswer(
           of: prediction.question, source["predict"], named: "\(step.id)/\(pause.id)",
           asked: lesson.questionBlocks(at: step, pause, in: walkthrough.language), walkthrough,
-          from: walkthrough.beginning)
+          from: walkthrough.consoleAtStepStart)
         continue
       }
       if let inspection = pause.inspection { play(inspection, at: pause, step, &walkthrough) }
@@ -64,7 +64,7 @@ extension LessonProof {
     _ walkthrough: inout Walkthrough
   ) {
     let location: String = "\(step.id), pause \(pause.id)"
-    if case .choices(let choices) = prediction.question.truth,
+    if case .choices(let choices) = prediction.question.answerSource,
       choices.map(\.id) != walkthrough.choices
     {
       fail(
@@ -131,6 +131,6 @@ extension LessonProof {
     shownMarks += step.marks.filter { output.contains($0) }.map { (step.id, $0) }
     checkScreen(spans, walkthrough, needsMark: false)
     // The inspection rewound time. Return to the present, where the step's `proves` is checked.
-    if inspection.target != nil { walkthrough.console.timeline.go(to: before.timeline.place) }
+    if inspection.target != nil { walkthrough.console.timeline.go(to: before.timeline.position) }
   }
 }

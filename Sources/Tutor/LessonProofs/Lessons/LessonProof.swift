@@ -6,7 +6,7 @@ import Timeline
 
 /// Checks one lesson: its structure, its texts, and every path through it that its file describes.
 ///
-/// `proof(of:id:_:_:)` runs the checks in order. `+Texts` and `+Goals` only read the files.
+/// `proof(of:id:_:_:)` runs the checks in order. `+FilterInput` and `+Goals` only read the files.
 /// `+Play`, `+Walks`, `+Scenario` and `+Freedom` run the lesson, while `+Commands`, `+Screens`,
 /// `+Pictures`, `+Parts` and `+Why` examine what it shows. `+Causes` explains failures.
 struct LessonProof {
@@ -68,7 +68,7 @@ struct LessonProof {
     checker.foldFollowers()
     if checker.isSound { checker.checkMarks() }
     if checker.isSound { checker.checkPictureSubjects() }
-    if checker.isSound, !options.isQuick { checker.wander() }
+    if checker.isSound, !options.isQuick { checker.checkDetours() }
     if checker.isTimed { checker.checkParts() }
     return checker.proof
   }

@@ -57,7 +57,7 @@ extension PracticeProof {
     checkSetup(of: show.world, seed: 1, question.id, question.entry)
     check(show.words, file)
     // The commands are the same in both languages, so only live values need a second run.
-    let isLive = show.words.spoken(in: .chinese).contains("{{")
+    let isLive = show.words.plainLine(in: .chinese).contains("{{")
     for language in isLive ? options.languages() : [.english] {
       var interview = Interview(
         [question], claims, marking: .selfAssessed, seed: 1, on: PracticeContext(language: language)

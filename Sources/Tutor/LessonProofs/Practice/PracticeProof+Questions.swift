@@ -89,7 +89,9 @@ extension PracticeProof {
         of: question, right: right, stated: asked.stated, in: computed, from: console)
       audit.check([asked.explanation], in: end)
     }
-    if question.truth.isComputed { list(answer: texts(right, asked), of: template, seed: seed) }
+    if question.answerSource.isComputed {
+      list(answer: texts(right, asked), of: template, seed: seed)
+    }
     count("answers")
     guard !right.isEmpty, right != [""] else {
       fail(template, "the computed answer is empty" + question.evidence(in: console))
@@ -108,7 +110,7 @@ extension PracticeProof {
           + question.evidence(in: console)
       )
     }
-    if case .known = question.truth, asked.sources.isEmpty {
+    if case .known = question.answerSource, asked.sources.isEmpty {
       fail(as: .style, template, "an answer that is not computed needs a source")
     }
     let shown = asked.options.map { option in option.text }

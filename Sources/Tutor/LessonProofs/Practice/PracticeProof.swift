@@ -181,7 +181,7 @@ package struct PracticeProof: Sendable {
   ///
   /// - Parameter variants: the task with each of its faults. One variant with enough is sufficient.
   private mutating func checkVariety(of variants: [TaskSpec], _ template: Template) {
-    if variants.allSatisfy({ Set([$0.solution] + $0.others).count < 2 }) {
+    if variants.allSatisfy({ Set([$0.solution] + $0.alternativeSolutions).count < 2 }) {
       fail(as: .style, template, "an exam task needs a second, different solution (others)")
     }
     if variants.allSatisfy({ Set($0.attempts.map(\.lines)).count < 2 }) {
@@ -218,7 +218,8 @@ package struct PracticeProof: Sendable {
       }
     }
     var isSolved: Bool = true
-    for (number, solution) in ([task.solution] + (options.isQuick ? [] : task.others)).enumerated()
+    for (number, solution) in ([task.solution] + (options.isQuick ? [] : task.alternativeSolutions))
+      .enumerated()
     {
       var copy = console
       var errors: [String] = []

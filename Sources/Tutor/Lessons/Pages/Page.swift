@@ -154,10 +154,12 @@ package struct Page: Sendable {
   mutating func show(_ table: MarkdownTable) {
     let layout = TableLayout(table, columns: columns) { [isStyled, isTerminal] parts, width in
       var style: Span.Style = .text
-      return Marks.text(of: parts, isStyled: isStyled, holdsCode: isTerminal).wrapped(width: width)
-        .map {
-          Marks.spans(of: $0, .text, &style)
-        }
+      return StyleMarkers.text(of: parts, isStyled: isStyled, holdsCode: isTerminal).wrapped(
+        width: width
+      )
+      .map {
+        StyleMarkers.spans(of: $0, .text, &style)
+      }
     }
     let code: [String] = isTerminal ? Array(table.rows.joined().joined()).codeWithSpaces : []
     if !isAccessible, let lines = layout.spans(),

@@ -75,10 +75,10 @@ struct ParagraphLayout {
   }
 
   private func wrap(_ parts: [Inline], _ indent: String) -> [Span] {
-    let marked: String = Marks.text(of: parts, isStyled: isStyled, holdsCode: isTerminal)
+    let marked: String = StyleMarkers.text(of: parts, isStyled: isStyled, holdsCode: isTerminal)
     var open: Span.Style = style
     return marked.wrapped(width: columns, indent: indent, continuation: rest).flatMap {
-      Marks.spans(of: $0, style, &open)
+      StyleMarkers.spans(of: $0, style, &open)
     }
   }
 }

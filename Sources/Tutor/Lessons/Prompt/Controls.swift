@@ -123,7 +123,7 @@ extension Walkthrough {
   package var controls: Controls {
     guard confirmation == nil else { return .confirmation }
     var controls = Controls(actions, answering: openReader)
-    if let task = currentTask, phase == .working, !isFree {
+    if let task = currentTask, phase == .working, !isOnDetour {
       if task.script == nil {
         controls.checklist = task.goals.checklist(task.judgment(in: scene), language)
           .map { [values] in (values.filled($0.parts), $0.unmet.isEmpty) }
@@ -131,7 +131,7 @@ extension Walkthrough {
       controls.add(guards.violations, language)
       // Find the cost of a hint by showing it on a copy.
       var trial: Walkthrough = self
-      trial.surroundings.isHeadless = true
+      trial.sessionSettings.isHeadless = true
       if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
       controls.hintCost = (score.steps[index].worth - trial.score.steps[index].worth) * 1_000
     }
@@ -141,7 +141,7 @@ extension Walkthrough {
   private var actions: [Controls.Action] {
     if console.shellPrompt != nil { return [.exit] }
     if shownPause != nil { return [.previous, .comeBack, .next] }
-    if isFree { return Controls.Action.travel + [.undo, .comeBack] }
+    if isOnDetour { return Controls.Action.travel + [.undo, .comeBack] }
     let leave: [Controls.Action] = isVisiting ? [.comeBack] : []
     switch phase {
     case .reading, .over:

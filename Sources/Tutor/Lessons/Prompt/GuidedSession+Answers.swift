@@ -31,7 +31,7 @@ extension GuidedSession {
     if let answer = reading.words,
       !(isAsking && (line.isPlea || isFreeText))
     {
-      if reading == .reworded(answer), surroundings.isInteractive {
+      if reading == .reworded(answer), sessionSettings.isInteractive {
         return reader.form == .number ? .unread(retryAdvice(after: text)) : offer(answer, reader)
       }
       let isLiteral: Bool =
@@ -47,7 +47,7 @@ extension GuidedSession {
       || !line.isSentence && (line.startsWithCommand || AnswerReader.isMistypedCommand(text))
     let isRemark: Bool = !line.hasShellSyntax && Lexicon.isAboutProgram(line.phrase.words)
     let isAttempt: Bool =
-      hasAnswerVerb || isRemark || !isCommand || reading == .notOffered
+      hasAnswerVerb || isRemark || !isCommand || reading == .invalid
       || wasFrozen && self.reading(text).words != nil
     guard isAttempt || line.mayBeStatement else { return nil }
     if let answer = reader.offer(for: text) { return offer(answer, reader) }

@@ -14,7 +14,7 @@ extension GuidedSession {
       // back one event or hop.
       let isReading: Bool =
         mode == .lesson && console.debugger.traceWalk == nil && !console.isElsewhere
-      return isReading && surroundings.isInteractive ? "previous" : nil
+      return isReading && sessionSettings.isInteractive ? "previous" : nil
     }
     let enter: String = mode == .lesson ? "next" : ""
     let command: String? =

@@ -85,7 +85,7 @@ extension GuidedSession {
     let isVague: Bool = query.terms.allSatisfy { search.index.vocabulary.weight(of: $0) < 0.4 }
     // A statement, such as `my pod keeps crashing`, has no question kind but may still ask why.
     let asksWhy: Bool = query.kind == .why || query.kind == nil && query.terms.count > 1
-    if asksWhy, policy.question == nil, let why = Consultation(line, in: self, language),
+    if asksWhy, policy.question == nil, let why = WhyResult(line, in: self, language),
       query.kind == .why || why.verdict != nil && reply.exit == 0
     {
       let isAboutCluster: Bool =
@@ -114,7 +114,7 @@ extension GuidedSession {
     _ language: Language
   ) -> QuestionReply? {
     var copy: Self = self
-    copy.surroundings.language = language
+    copy.sessionSettings.language = language
     guard let explanation = copy.closedQuestionExplanation else { return nil }
     let stepText: String = (copy.guidance + explanation).map(\.text).joined()
     let stepTerms = Set(search.index.query(stepText).terms)

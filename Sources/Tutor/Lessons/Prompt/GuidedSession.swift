@@ -107,7 +107,7 @@ extension GuidedSession {
 
   /// Lays out text on a new page with the session's settings.
   func spans(in language: Language? = nil, _ write: (inout Page) -> Void) -> [Span] {
-    let settings: SessionSettings = surroundings
+    let settings: SessionSettings = sessionSettings
     var page = Page(
       columns: settings.columns, isAccessible: settings.isAccessible, isStyled: settings.isStyled,
       language: language ?? settings.language)
@@ -149,14 +149,14 @@ extension Walkthrough: GuidedSession {
   package func glossary(builtIn: Glossary) -> Glossary { glossary }
 
   package var openReader: AnswerReader? {
-    guard isAsking, !isFree, confirmation == nil, console.shellPrompt == nil else {
+    guard isAsking, !isOnDetour, confirmation == nil, console.shellPrompt == nil else {
       return nil
     }
     return currentQuestion.map(reader(of:))
   }
 
   package var openChoices: [String: String] {
-    guard isAsking, !isFree else { return [:] }
+    guard isAsking, !isOnDetour else { return [:] }
     var wordings: [String: String] = [:]
     for case .choice(let letter, let parts) in questionBlocks.map(\.content) {
       wordings[letter] = values.filled(parts).map(\.words).joined()
@@ -180,12 +180,12 @@ extension Walkthrough: GuidedSession {
 
   package var canContinue: Bool {
     shownPause == nil
-      && (isFree || isFollowingOwnPacket || isInPast || !console.debugger.stops.isEmpty)
+      && (isOnDetour || isFollowingOwnPacket || isInPast || !console.debugger.stops.isEmpty)
   }
 
   package var guidance: [Span] {
     if confirmation != nil { return note("(Type yes or no.)", "（请输入 yes 或 no。）") }
-    if isFree {
+    if isOnDetour {
       return note(
         "You're outside the lesson. Try any command, or type `return` to continue the lesson.",
         "现在不在课程进度中。可以随意尝试命令，或输入 `return` 继续课程。") + shellNote

@@ -13,9 +13,9 @@ extension Walkthrough {
   package var outline: [StepRow] {
     items.enumerated().map { stepIndex, item in
       let isCurrent: Bool = stepIndex == index && phase != .complete
-      let canGo: Bool = stepIndex <= reached && !isCurrent && console.shellPrompt == nil
+      let canGo: Bool = stepIndex <= furthestStepIndex && !isCurrent && console.shellPrompt == nil
       let line: String =
-        stepIndex == visit?.home.index && !isComplete ? "return" : "visit \(stepIndex + 1)"
+        stepIndex == visit?.savedLesson.index && !isComplete ? "return" : "visit \(stepIndex + 1)"
       let title: String = lesson.text(in: language).step(item.id)?.title ?? item.id
       return (
         title, item, isCurrent, canGo ? line : "", lesson.partHeading(at: stepIndex)?[language]

@@ -18,7 +18,8 @@ package struct StoppedClock: Sendable {
   }
 
   private func isCached(_ console: Console) -> Bool {
-    cachedWait?.branch == console.timeline.current && cachedWait?.position == console.timeline.place
+    cachedWait?.branch == console.timeline.branchIndex
+      && cachedWait?.position == console.timeline.position
   }
 
   /// The suggestion to let time pass; nil if waiting does not solve the task.
@@ -27,7 +28,7 @@ package struct StoppedClock: Sendable {
   package mutating func offer(in console: Console, wait: () -> Int?) -> Message? {
     guard !console.isRewound else { return nil }
     if !isCached(console) {
-      cachedWait = (console.timeline.current, console.timeline.place, wait())
+      cachedWait = (console.timeline.branchIndex, console.timeline.position, wait())
     }
     guard let seconds = cachedWait?.seconds else { return nil }
     return Message(

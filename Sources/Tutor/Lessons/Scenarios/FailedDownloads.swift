@@ -36,7 +36,7 @@ struct FailedDownloads {
     let program: Substring = line.split(whereSeparator: \.isWhitespace).first { $0 != "sudo" } ?? ""
     if let address, ["curl", "wget"].contains(program) {
       let isRedundant: Bool = Self.builtInSources.contains { line.contains($0) }
-      if !isRedundant { downloads.append(ScenarioNeed(place: stepName, subject: address)) }
+      if !isRedundant { downloads.append(ScenarioNeed(stepName: stepName, subject: address)) }
       isInstalling = true
       return true
     }

@@ -41,7 +41,7 @@ package struct ScenarioDryRun {
     console = lesson.beginning(seed: 1, .english)
     limit = Work(console) + Self.budget
     // A scenario's text expects the learner to interrupt a load generator, so limit each line.
-    console.settings.longestLine = .seconds(120)
+    console.settings.lineTimeLimit = .seconds(120)
     for step in lesson.steps {
       guard let end = run(step, lesson.texts[0].step(step.id)?.blocks ?? []) else { continue }
       verdict = end
@@ -71,7 +71,7 @@ package struct ScenarioDryRun {
     if let need = lacked.first(where: URLLimitations.isAboutDownload)
       ?? (report.failures.isEmpty ? nil : lacked.last)
     {
-      setupNeed = setupNeed ?? Need(place: stepName, subject: need.subject)
+      setupNeed = setupNeed ?? Need(stepName: stepName, subject: need.subject)
     }
     let start: Console = console
     var need: Need?
@@ -110,7 +110,7 @@ package struct ScenarioDryRun {
     commandCount += 1
     if let image { return need?.verdict ?? .stops(at: stepName, need: image) }
     if let subject = address ?? (hasFailed ? limitations.last?.subject : nil) {
-      need = need ?? Need(place: stepName, subject: subject)
+      need = need ?? Need(stepName: stepName, subject: subject)
       return nil
     }
     guard hasFailed else { return nil }
@@ -140,7 +140,7 @@ package struct ScenarioDryRun {
     func note(_ text: String) { findings.append((step.id, Text(text, text))) }
     if let limitation = Judgment(of: result, in: Check.Scene(console)).limitation {
       note(limitation.finding)
-      need = need ?? Need(place: Self.name(of: step), subject: limitation.subject)
+      need = need ?? Need(stepName: Self.name(of: step), subject: limitation.subject)
     } else if result.exit == 0 {
       if passes(script, on: start) {
         note("the verify script already passes before the text's commands")

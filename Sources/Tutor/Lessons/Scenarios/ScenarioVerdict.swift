@@ -41,8 +41,8 @@ package enum ScenarioVerdict: Sendable {
 /// Something that a scenario uses and that is not simulated.
 struct ScenarioNeed {
   /// The name of the step that first needs it.
-  let place: Text
+  let stepName: Text
   let subject: Text
 
-  var verdict: ScenarioVerdict { .stops(at: place, need: subject) }
+  var verdict: ScenarioVerdict { .stops(at: stepName, need: subject) }
 }

@@ -12,7 +12,7 @@ package protocol PicturedSession: RunningSession {
   /// The scene that a web page should show; nil to choose one by default.
   var namedScene: SceneKind? { get }
   /// True while the learner is away from the lesson's state, in free play or at an earlier pause.
-  var isFree: Bool { get }
+  var isOnDetour: Bool { get }
   /// True if the step on the screen is done, and its picture may show the outcome.
   var showsResult: Bool { get }
   /// True while a picture of requests could give away an answer.
@@ -38,7 +38,7 @@ package protocol PicturedSession: RunningSession {
 extension PicturedSession {
   package var focus: Focus { Focus() }
   package var namedScene: SceneKind? { nil }
-  package var isFree: Bool { false }
+  package var isOnDetour: Bool { false }
   package var showsResult: Bool { false }
   package var hidesTraffic: Bool { false }
   package var hidesStream: Bool { false }

@@ -12,7 +12,7 @@ import Simulation
 /// supplies the files and edits that the line asks for.
 package protocol RunningSession: Sendable {
   var mode: SessionMode { get }
-  var surroundings: SessionSettings { get set }
+  var sessionSettings: SessionSettings { get set }
   /// The console that commands run in. Accessing it builds the world if that is still pending.
   var console: Console { get }
   /// A console that has the command names and the current prompt. Accessing it need not build the
@@ -26,7 +26,7 @@ package protocol RunningSession: Sendable {
 
   /// Sets the session's elapsed time in milliseconds, for time limits. Call it when the prompt
   /// appears and when a line is entered.
-  mutating func pass(to time: Int64)
+  mutating func setElapsedTime(to time: Int64)
   /// Raises an exam's time limit. It never lowers the limit.
   mutating func extend(toMinutes limit: Int)
   mutating func submit(_ line: String)
@@ -53,12 +53,12 @@ package protocol RunningSession: Sendable {
 extension RunningSession {
   package var promptConsole: Console { console }
   package var pendingWorld: DeferredConsole? { nil }
-  package mutating func pass(to time: Int64) {}
+  package mutating func setElapsedTime(to time: Int64) {}
   package mutating func extend(toMinutes limit: Int) {}
   package var isOver: Bool { false }
   package var isOutOfTime: Bool { false }
 
-  package var language: Language { surroundings.language }
+  package var language: Language { sessionSettings.language }
 
   /// Returns the output since the last call, without its styles.
   package mutating func takeText() -> String { takeSpans().map(\.text).joined() }

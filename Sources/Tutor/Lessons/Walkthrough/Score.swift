@@ -50,7 +50,7 @@ package struct StepResult: Hashable, Sendable {
   }
 
   /// True when the learner's prediction was wrong.
-  package var isSurprise: Bool { kind == .predict && state == .wrong }
+  package var isWrongPrediction: Bool { kind == .predict && state == .wrong }
 }
 
 /// The results of a lesson so far.
@@ -86,7 +86,7 @@ extension StepResult {
     case .open: .open
     case .right: .passed
     // A wrong prediction still counts as passed.
-    case .wrong: isSurprise ? .passed : .failed
+    case .wrong: isWrongPrediction ? .passed : .failed
     case .skipped: .skipped
     case .unchecked: .unchecked
     }

@@ -13,7 +13,7 @@ extension Walkthrough {
   /// Handles a line as the answer to the open question. Returns false if it is not an attempt to
   /// answer.
   mutating func takeAnswer(_ line: String) -> Bool {
-    guard isAsking, !isFree, let question = currentQuestion else { return false }
+    guard isAsking, !isOnDetour, let question = currentQuestion else { return false }
     let reading = reading(line)
     if AnswerReader.isShrug(line), reading.words == nil {
       say(
@@ -31,7 +31,7 @@ extension Walkthrough {
         say(.note, Message(reader(of: question).echo(words), role: .terminalOnly))
       }
       if phase == .asking { answer(words, question) } else { guess(words) }
-    case .notOffered:
+    case .invalid:
       say(.note, AnswerReader.notUnderstood)
       say(.note, remindersFor(question))
     case .none: return false
@@ -40,7 +40,7 @@ extension Walkthrough {
   }
 
   package func reader(for line: String) -> AnswerReader? {
-    isAsking && !isFree && console.shellPrompt == nil ? currentQuestion.map(reader(of:)) : nil
+    isAsking && !isOnDetour && console.shellPrompt == nil ? currentQuestion.map(reader(of:)) : nil
   }
 
   package func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading {
@@ -132,28 +132,30 @@ extension Walkthrough {
     let blocks = feedback + (text?.part("explain") ?? [])
     let values = values
     page { $0.show(blocks, values) }
-    console.stand()
+    console.resetUndoLimit()
   }
 
   /// Runs the experiment before the learner answers, saves the resulting console, and returns the
   /// correct answer. A headless replay uses this to avoid running the experiment twice.
-  mutating func rehearse(_ question: Question) -> [String] {
+  mutating func runExperimentAhead(_ question: Question) -> [String] {
     for line in question.experiment { show(line) }
-    rehearsal = console
-    defer { console = beginning }
-    return question.right(after: console, firstEvent: beginning.world.journal.count)
+    consoleAfterExperiment = console
+    defer { console = consoleAtStepStart }
+    return question.right(after: console, firstEvent: consoleAtStepStart.world.journal.count)
   }
 
   /// Runs the experiment from the step's initial state, whatever the learner has done since.
   private mutating func runExperiment() {
     guard let question = currentQuestion else { return }
-    if let saved = rehearsal, lastLine.isEmpty, saved.surroundings == console.surroundings {
+    if let saved = consoleAfterExperiment, lastLine.isEmpty,
+      saved.sessionSettings == console.sessionSettings
+    {
       console = saved
       experimentStarts[index] = nil
       return
     }
-    if console.differs(from: beginning) {
-      putBack(to: beginning)
+    if console.differs(from: consoleAtStepStart) {
+      restoreConsole(to: consoleAtStepStart)
       say(
         .note,
         Text(

@@ -24,7 +24,7 @@ extension Walkthrough {
 
   private static let stepRows: [Row] = [
     Row("next", "n", summary: Text("continue the lesson (same as Enter)", "继续课程，到下一个暂停处（与回车相同）")) {
-      $0.goOn()
+      $0.proceed()
     },
     Row(
       "previous", "prev",
@@ -59,7 +59,7 @@ extension Walkthrough {
     },
     Row(
       "return", summary: Text("end free play or a visit, and restore the lesson", "结束自由操作或回看，恢复原状")
-    ) { $0.comeBack() },
+    ) { $0.leaveDetourOrVisit() },
     Row(
       TutorCommand(
         "visit",
@@ -119,7 +119,7 @@ extension Walkthrough {
       showNextPause(after: shownPause)
       return true
     }
-    if isFree, ["next", "answer", "hint", "done", "solution", "skip", "reset"].contains(name) {
+    if isOnDetour, ["next", "answer", "hint", "done", "solution", "skip", "reset"].contains(name) {
       if name != "next" || !line.isEmpty {
         say(
           .note,
@@ -174,14 +174,14 @@ extension Walkthrough {
       for line in step.lines { show(line) }
       score.steps[index].settle(.skipped)
       finishStep()
-    default: goOn()
+    default: proceed()
     }
   }
 
   // MARK: Free play and reset
 
   private mutating func beginFreePlay() {
-    guard !isFree else {
+    guard !isOnDetour else {
       return say(
         .note,
         Message("You're already in free play. Type `return` to end it.", "已经是自由操作；`return` 结束。"))
@@ -197,7 +197,7 @@ extension Walkthrough {
 
   mutating func endFreePlay() {
     if shownPause != nil { return resumeAfterPastPauses() }
-    guard let before = detour?.origin else {
+    guard let before = detour?.savedConsole else {
       return say(
         .note,
         Message(
@@ -205,7 +205,7 @@ extension Walkthrough {
       )
     }
     detour = nil
-    putBack(to: before)
+    restoreConsole(to: before)
     say(.note, Text("The cluster has been restored.", "一切已恢复原状。"))
     showOpening()
   }
@@ -220,7 +220,7 @@ extension Walkthrough {
   /// Restarts the step. Attempts and hints that were already counted stay counted.
   private mutating func reset() {
     let result = score.steps[index]
-    putBack(to: beginning)
+    restoreConsole(to: consoleAtStepStart)
     console.debugger.pause = nil
     switch step.content {
     case .text, .walk: phase = .reading
@@ -242,7 +242,7 @@ extension Walkthrough {
       return refuse(Text("Usage: lang en or lang zh-Hans.", "lang en 或 lang zh-Hans。"))
     }
     console.language = chosen
-    detour?.use(chosen)
+    detour?.setLanguage(chosen)
     showOpening()
   }
 

@@ -10,7 +10,7 @@ extension Walkthrough {
   package var isQuestionClosed: Bool { closedQuestion != nil }
 
   package var closedQuestionExplanation: [Span]? {
-    guard let closed = closedQuestion, !hidesSolution, !isFree, !isLookingBack,
+    guard let closed = closedQuestion, !hidesSolution, !isOnDetour, !isLookingBack,
       currentPause?.inspection?.command.hasPrefix("why") != true,
       // After the learner has changed something, `why` is about that.
       pastPauses.last.map({ !console.differs(from: $0.console) }) ?? true
@@ -62,7 +62,7 @@ extension Walkthrough {
     if case .hop? = closed.pause?.stop { return "picture" }
     guard closed.pause == nil else { return "changes" }
     guard let question = currentQuestion else { return nil }
-    let computed: [String] = question.truth.commands.map(\.text)
+    let computed: [String] = question.answerSource.commands.map(\.text)
     // An experiment may also show other things, so prefer the line that is most similar to the
     // command that computes the answer.
     let asked = Set<Substring>(computed.flatMap { $0.split(separator: " ") })

@@ -18,7 +18,7 @@ extension Walkthrough {
       return start
     }
     return SharedGuards(
-      task.policy, solutions: [task.solution] + task.others,
+      task.policy, solutions: [task.solution] + task.alternativeSolutions,
       start: DeferredConsole { [console] in console }, intendedStart: intended
     ) {
       var scene = Check.Scene($0)
@@ -28,7 +28,7 @@ extension Walkthrough {
   }
 
   mutating func applyGuards(to judgment: inout Judgment) {
-    guards.test(&judgment, at: console.timeline.place)
+    guards.test(&judgment, at: console.timeline.position)
   }
 
   mutating func listViolations() {

@@ -22,7 +22,8 @@ extension Walkthrough {
   /// Replies to an answer that is typed where a command is expected: in a task, at an inspection,
   /// or after a verdict.
   package func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? {
-    if !isFree, !console.isElsewhere, phase == .over, [.predict, .question].contains(step.kind),
+    if !isOnDetour, !console.isElsewhere, phase == .over,
+      [.predict, .question].contains(step.kind),
       console.settings.isTerminal, !isInPast, console.debugger.traceWalk == nil,
       ["b", "c"].contains(line.text)
     {
@@ -32,12 +33,13 @@ extension Walkthrough {
     // `b` and `c` abbreviate `back` and `continue`, but only if those commands would do something.
     let isIdle: Bool =
       line.text == "b"
-      ? !console.snapshot.hasMoved(since: beginning.snapshot) : line.text == "c" && !canContinue
+      ? !console.snapshot.hasMoved(since: consoleAtStepStart.snapshot)
+      : line.text == "c" && !canContinue
     // Chinese has no spaces, so a whole sentence could be mistaken for a single name.
     let isRemark: Bool = line.text.hasHan && line.phrase.words.count > 4 && isQuestionClosed
     guard !isRemark || phase == .working else { return nil }
     let isName: Bool = !line.text.contains(" ") && !console.has(command: line.text)
-    guard !isFree, !console.isElsewhere, isIdle || isName || line.isSentence else { return nil }
+    guard !isOnDetour, !console.isElsewhere, isIdle || isName || line.isSentence else { return nil }
     if phase == .working, isLikeAnswer(line.text) {
       return .help(note("(This step is a task, so type a command.)", "（这一步是任务，请输入命令。）"))
     }
@@ -50,7 +52,7 @@ extension Walkthrough {
       return .command("skip", note: Text("This command checks that:", "用这条命令来验证："))
     }
     return isName && !line.startsWithCommand && !line.resemblesCommand
-      && glossary.terms(named: line.text).isEmpty ? .help(preview { $0.sayWhatIsWanted() }) : nil
+      && glossary.terms(named: line.text).isEmpty ? .help(preview { $0.sayInstructions() }) : nil
   }
 
   private func isLikeAnswer(_ line: String) -> Bool {
@@ -61,7 +63,7 @@ extension Walkthrough {
   /// line.
   mutating func refuseToGoBack(_ line: String) -> Bool {
     guard ["back", "b"].contains(line), index > 0, console.debugger.traceWalk == nil,
-      !console.snapshot.hasMoved(since: beginning.snapshot)
+      !console.snapshot.hasMoved(since: consoleAtStepStart.snapshot)
     else { return false }
     say(
       .note,

@@ -20,7 +20,7 @@ extension Walkthrough {
   /// addresses it.
   mutating func explainFailure() {
     guard !isHeadless, !isDiagnosing, !lastLine.isEmpty, console.exit != 0,
-      currentTask.flatMap(diagnosis) == nil,
+      currentTask.flatMap(matchingHint) == nil,
       let cause = console.snapshot.answerToLastFailure
     else { return }
     page { $0.show(cause: cause) }
@@ -41,7 +41,7 @@ extension Walkthrough {
           "试一试：任何命令都可以用，`undo` 可以撤销。"))
     }
     let general: [Task.Hint] = task.hints.filter(\.when.isEmpty)
-    let relevant: [Task.Hint] = (diagnosis(of: task).map { [$0] } ?? []) + general
+    let relevant: [Task.Hint] = (matchingHint(of: task).map { [$0] } ?? []) + general
     if rules.chargesEveryHint { return showChargedHint(task, relevant) }
     let unseen: [Task.Hint] = relevant.filter { !score.steps[index].seenHints.contains($0.id) }
     if let hint = unseen.first(where: \.isFree) ?? unseen.first {
@@ -90,7 +90,7 @@ extension Walkthrough {
   }
 
   /// The first hint whose condition holds, which addresses the learner's current mistake.
-  func diagnosis(of task: Task) -> Task.Hint? {
+  func matchingHint(of task: Task) -> Task.Hint? {
     let scene = Check.Scene(console, lastLine: lastLine, lastExit: console.exit)
     return task.hints.first { !$0.when.isEmpty && $0.when.allHold(in: scene) }
   }

@@ -36,15 +36,15 @@ extension Walkthrough {
       return false
     }
     console.debugger.traceWalk = nil
-    takeUpTrace()
+    resumeTrace()
     showStop()
     return true
   }
 
   /// Reopens the lesson's trace at its current hop after the learner's commands have closed it, so
   /// that further commands see the packet's position.
-  mutating func takeUpTrace() {
-    guard case .paused(let pause) = phase, console.debugger.traceWalk == nil, !isFree,
+  mutating func resumeTrace() {
+    guard case .paused(let pause) = phase, console.debugger.traceWalk == nil, !isOnDetour,
       let walk = currentWalk, case .hop = walk.pauses[pause].stop,
       var trace = openTrace(walk), trace.go(to: [], from: walkState.hop)
     else { return }
@@ -57,7 +57,7 @@ extension Walkthrough {
     guard let line = walk.run.last else { return nil }
     // The world has not changed if no command was typed since the last hop.
     if case .paused = phase, lastLine.isEmpty, let open = console.debugger.traceWalk,
-      open.isOfLesson
+      open.isStartedByLesson
     {
       return open
     }
@@ -65,7 +65,7 @@ extension Walkthrough {
     copy.debugger.traceWalk = nil
     copy.clearStops()
     _ = copy.run(line) { (nil, "there is no file \($0)") }
-    copy.debugger.traceWalk?.isOfLesson = true
+    copy.debugger.traceWalk?.isStartedByLesson = true
     return copy.debugger.traceWalk
   }
 }

@@ -102,7 +102,7 @@ extension Walkthrough {
       Text("retried", "重答")
     case .right where result.kind == .task: Text("solved", "完成")
     case .right: result.possible > 0 ? Text("correct", "正确") : Text("done", "完成")
-    case .wrong: result.isSurprise ? Text("guessed", "已预测") : Text("missed", "未答对")
+    case .wrong: result.isWrongPrediction ? Text("guessed", "已预测") : Text("missed", "未答对")
     case .skipped: Text("skipped", "跳过")
     case .unchecked: Text("unchecked", "未能检查")
     }

@@ -28,7 +28,7 @@ extension Walkthrough {
   /// The IDs of the steps with a wrong prediction, a skip or lost points.
   var missedSteps: [String] {
     score.steps.enumerated().filter {
-      surprises.contains($0) || $1.state == .skipped || $1.points < $1.possible
+      mispredictedIndexes.contains($0) || $1.state == .skipped || $1.points < $1.possible
     }
     .map(\.element.id)
   }
@@ -48,7 +48,7 @@ extension Walkthrough {
   /// The result with a row for each scored step and each wrong prediction.
   var scorecard: Scorecard {
     let rows: [Scorecard] = score.steps.enumerated().compactMap { stepIndex, result in
-      guard result.possible > 0 || surprises.contains(stepIndex) else { return nil }
+      guard result.possible > 0 || mispredictedIndexes.contains(stepIndex) else { return nil }
       return Scorecard(
         id: String(stepIndex + 1),
         title: [.text(lesson.text(in: language).step(result.id)?.title ?? result.id)],
@@ -57,7 +57,7 @@ extension Walkthrough {
     }
     return Scorecard(
       id: lesson.id, title: [.text(lesson.title[language])], score: score.points * 1_000,
-      maximum: score.possible * 1_000, passMark: settings.mark.percent, hasPassed: hasPassed,
+      maximum: score.possible * 1_000, passMark: settings.passMark.percent, hasPassed: hasPassed,
       rows: rows)
   }
 }

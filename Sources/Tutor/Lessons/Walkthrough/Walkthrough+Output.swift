@@ -25,10 +25,10 @@ extension Walkthrough {
       }
       if !text.isEmpty { unseen.append((piece.isError, text)) }
     }
-    let start: Int = pieces.count
+    let start: Int = pendingSpans.count
     show(output: unseen)
     if printed.count == 1, let passage = Passage(printed[0]) {
-      pieces.mark(from: start, as: passage)
+      pendingSpans.mark(from: start, as: passage)
     }
     return whole.map(\.text).joined()
   }
@@ -49,7 +49,8 @@ extension Walkthrough {
   }
 
   private mutating func show(output: Output) {
-    if !output.isEmpty, currentPause != nil, !pieces.contains(where: { $0.style == .command }),
+    if !output.isEmpty, currentPause != nil,
+      !pendingSpans.contains(where: { $0.style == .command }),
       let walk = currentWalk,
       let line = (walk.run + walk.then).dropLast(walkState.remainingLines.count).last
     {

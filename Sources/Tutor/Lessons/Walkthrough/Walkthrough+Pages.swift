@@ -15,7 +15,7 @@ extension Walkthrough {
     scene.isGuarded = currentTask?.policy.isGuarded == true
     return scene
   }
-  var hasTerminalLayout: Bool { isMeasured || console.surroundings.hasTerminalLayout }
+  var hasTerminalLayout: Bool { isMeasured || console.sessionSettings.hasTerminalLayout }
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }
   package var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
 
@@ -36,7 +36,7 @@ extension Walkthrough {
     page.withholdsFolds = hidesSolution
     write(&page)
     shownFolds.formUnion(page.shownFolds)
-    pieces += page.spans
+    pendingSpans += page.spans
   }
 
   mutating func say(_ style: Span.Style, _ text: Text) { say(style, Message(text)) }

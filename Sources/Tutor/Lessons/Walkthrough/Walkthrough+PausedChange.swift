@@ -10,14 +10,14 @@ extension Walkthrough {
   /// True if the timeline is at the event of a walk's pause.
   var isAtPause: Bool {
     guard currentPause?.event != nil, let stop = walkState.stop else { return false }
-    return stop.branch == console.timeline.current && stop.position.events == console.eventCount
+    return stop.branch == console.timeline.branchIndex && stop.position.events == console.eventCount
   }
 
   /// The session as it was before the current walk, if that walk starts automatically.
   package var beforeAutostart: (any Session)? {
     guard currentWalk?.autostarts == true else { return nil }
     var copy: Walkthrough = self
-    copy.console = beginning
+    copy.console = consoleAtStepStart
     copy.phase = .reading
     copy.walkState = WalkState()
     return copy

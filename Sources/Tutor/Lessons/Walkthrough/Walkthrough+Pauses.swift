@@ -63,9 +63,9 @@ extension Walkthrough {
     guard case .paused(let pause) = phase else { return }
     walkState.isWaiting = false
     walkState.guess = WalkState.Guess(
-      pause: pause, words: words, from: walkState.position, outputIndex: pieces.count)
-    if let stop = walkState.stop, console.timeline.current == stop.branch,
-      console.timeline.place < stop.position
+      pause: pause, words: words, from: walkState.position, outputIndex: pendingSpans.count)
+    if let stop = walkState.stop, console.timeline.branchIndex == stop.branch,
+      console.timeline.position < stop.position
     {
       console.timeline.go(to: stop.position)
     }
@@ -87,9 +87,9 @@ extension Walkthrough {
       truth = positions.min { $0.position < $1.position }.map { [$0.letter] } ?? []
     }
     guard !truth.isEmpty else { return }
-    let later: [Span] = Array(pieces.dropFirst(guess.outputIndex))
-    pieces.removeLast(later.count)
-    defer { pieces += later }
+    let later: [Span] = Array(pendingSpans.dropFirst(guess.outputIndex))
+    pendingSpans.removeLast(later.count)
+    defer { pendingSpans += later }
     let isRight: Bool? = guess.words.map {
       prediction.question.share(of: $0, right: truth) == 1_000
     }
@@ -116,7 +116,7 @@ extension Walkthrough {
   /// Adds a count to a bare `rewind`, so that it reaches the change that the pause's inspection is
   /// about.
   mutating func resolvingRewind(_ line: String) -> String {
-    guard line == "rewind", !isFree, let target = waitingPause?.inspection?.target else {
+    guard line == "rewind", !isOnDetour, let target = waitingPause?.inspection?.target else {
       return line
     }
     let (log, count): (ChangeLog, Int) = console.snapshot.changes
@@ -136,7 +136,7 @@ extension Walkthrough {
   /// Completes the pending inspection if the learner's line satisfies it.
   mutating func judgeInspection(by line: String) {
     defer { walkState.output = "" }
-    guard !isFree, let inspection = waitingPause?.inspection,
+    guard !isOnDetour, let inspection = waitingPause?.inspection,
       inspection.isDone(by: line, printing: walkState.output)
         || inspection.isDone(by: console.expandingShortcut(in: line), printing: walkState.output),
       inspection.shows != nil || console.exit == 0
@@ -150,23 +150,23 @@ extension Walkthrough {
     guard let pause = waitingPause else { return }
     walkState.isWaiting = false
     page { $0.verbatim(.text, "\n") }
-    let start: Int = pieces.count
+    let start: Int = pendingSpans.count
     show(part: "seen " + pause.id)
-    sayWhatIsWanted()
-    let later: [Span] = Array(pieces.dropFirst(start))
+    sayInstructions()
+    let later: [Span] = Array(pendingSpans.dropFirst(start))
     let room: Int = Self.screenRows - 2 - later.map(\.text).joined().count { $0 == "\n" }
     let rows: Int = output.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
       .reduce(0) { $0 + 1 + $1.count / max(1, console.settings.columns) }
     let texts: [String] = [pause.inspection?.shows].compactMap(\.self) + step.marks
     let excerpt: String = KeyLines(output).excerpt(containing: texts, limit: min(max(room, 4), 10))
     guard rows > max(room + 1, 8), !excerpt.isEmpty else { return }
-    pieces.removeLast(later.count)
+    pendingSpans.removeLast(later.count)
     say(.note, Text("The key lines again:", "再看一下关键的几行："))
     page { page in
       page.keyLines = texts
       page.output(excerpt + "\n")
     }
-    pieces += later
+    pendingSpans += later
   }
 
   mutating func offer(_ inspection: Walk.Inspection) {
@@ -191,7 +191,7 @@ extension Walkthrough {
     case ("skip", let inspection?):
       finishInspection(after: show(resolvingRewind(inspection.command)))
     case ("hint", let inspection?), ("solution", let inspection?): offer(inspection)
-    case ("done", _): sayWhatIsWanted()
+    case ("done", _): sayInstructions()
     default: return false
     }
     return true

@@ -28,14 +28,14 @@ extension Walkthrough {
   }
 
   /// True while a picture of requests could give away an answer.
-  package var hidesTraffic: Bool { isAsking && !isFree }
+  package var hidesTraffic: Bool { isAsking && !isOnDetour }
 
   /// True if a picture of many requests could give away an answer. Such a stream shows the present,
   /// so it reveals a prediction only if requests decide the result.
   package var hidesStream: Bool {
     if isDiagnosing { return true }
-    guard isAsking, !isFree, let question = currentQuestion else { return false }
-    let lines: [String] = question.experiment + question.truth.commands.map(\.text)
+    guard isAsking, !isOnDetour, let question = currentQuestion else { return false }
+    let lines: [String] = question.experiment + question.answerSource.commands.map(\.text)
     return step.kind == .question
       || lines.contains { $0.runsNetworkClient || $0.hasPrefix("load ") }
   }
@@ -61,7 +61,7 @@ extension Walkthrough {
     let hasOwnResult: Bool = showsResult && (step.result != nil || step.hasTextResult)
     guard isNamed || isAnswer && !hasPath && !hasOwnResult else { return focus }
     let start: TrafficMark =
-      experimentStarts[itemIndex] ?? (last?.console ?? beginning).snapshot.trafficMark
+      experimentStarts[itemIndex] ?? (last?.console ?? consoleAtStepStart).snapshot.trafficMark
     return focus.adding(
       end.snapshot.traffic(since: start, withBackground: isNamed))
   }
@@ -75,7 +75,7 @@ extension Walkthrough {
       let blocks = lesson.text(in: language).step(step.id)?.opening
     else { return [] }
     let text: String = blocks.flatMap(\.inlines).map(\.words).joined(separator: " ")
-    let start = Illustrator(beginning.snapshot, Focus())
+    let start = Illustrator(consoleAtStepStart.snapshot, Focus())
     return subjects.filter { subject in
       guard let name = subject.name, !subject.sendsRequest else { return false }
       return text.contains(name) && !start.finds(subject)
@@ -85,7 +85,7 @@ extension Walkthrough {
   /// The requests that the goals of the task on the screen send; nil while an assignment withholds
   /// solutions.
   package var goalTraffic: GoalTraffic? {
-    guard let task = currentTask, !isFree, shownPause == nil, !hidesSolution else { return nil }
+    guard let task = currentTask, !isOnDetour, shownPause == nil, !hidesSolution else { return nil }
     var scene: Check.Scene = scene
     scene.isGuarded = task.policy.isGuarded
     return scene.traffic(of: task.goals.flatMap(\.checks))
@@ -94,11 +94,11 @@ extension Walkthrough {
   /// True at a question that has nothing to draw.
   package var lacksSubject: Bool {
     let step: Step = lesson.steps[itemIndex]
-    return !isFree && step.kind == .question && step.scene == nil && focus.framing == nil
+    return !isOnDetour && step.kind == .question && step.scene == nil && focus.framing == nil
   }
 
   package var focus: Focus {
-    guard !isFree || shownPause != nil else { return Focus() }
+    guard !isOnDetour || shownPause != nil else { return Focus() }
     let step: Step = lesson.steps[itemIndex]
     let last: Framing? = phase == .over && shownPause == nil ? step.walkPauses.last?.framing : nil
     let specific: Framing? = showsResult ? step.result : shownWalkPause?.framing

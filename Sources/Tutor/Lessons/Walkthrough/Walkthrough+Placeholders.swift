@@ -13,7 +13,7 @@ extension Walkthrough {
     }.filter { $0.contains(" ") && typedWords.contains($0.prefix { $0 != " " }) }
     // An uppercase word that also occurs in a solution is literal, as in `-j ACCEPT`.
     var open = Set<Substring>(templates.flatMap(Self.placeholders))
-    open.subtract(([task.solution] + task.others).joined().flatMap(Self.placeholders))
+    open.subtract(([task.solution] + task.alternativeSolutions).joined().flatMap(Self.placeholders))
     let typed: [Substring] = Self.placeholders(in: lastLine).filter { open.remove($0) != nil }
     guard !typed.isEmpty else { return }
     let names: [String] = typed.map(String.init)

@@ -21,7 +21,7 @@ extension Walkthrough {
   /// - Parameter start: the index of the first pending span of its output.
   mutating func keepPause(printedFrom start: Int) {
     console.settings.hidesCauses = isDiagnosing
-    guard !isFree, !isVisiting, running == nil, phase != .complete else { return }
+    guard !isOnDetour, !isVisiting, runningLine == nil, phase != .complete else { return }
     if let last = pastPauses.last, last.index == index, last.phase == phase { return }
     // A step that is reset reaches its pauses again, so drop those after this one.
     if let again = pastPauses.firstIndex(where: { $0.index == index && $0.phase == phase }) {
@@ -30,14 +30,14 @@ extension Walkthrough {
     pastPauses.append(
       PastPause(
         index: index, phase: phase, console: console,
-        spans: Array(pieces.dropFirst(start))))
+        spans: Array(pendingSpans.dropFirst(start))))
   }
 
   /// True if the learner has rewound to before the lesson's position. It is false if a pause asked
   /// for the rewind, because that pause's text says that Enter continues.
   package var isInPast: Bool {
     if let trace = console.debugger.traceWalk {
-      return trace.isOfLesson && trace.position < walkState.hop
+      return trace.isStartedByLesson && trace.position < walkState.hop
     }
     return isLookingBack && shownPause == nil && !hasRewoundAsAsked
   }
@@ -49,15 +49,16 @@ extension Walkthrough {
 
   /// Handles Enter after a rewind. In a walk, the present is the walk's pause.
   mutating func returnToPresent() {
-    let isAtStop: Bool = currentPause != nil && walkState.stop?.branch == console.timeline.current
+    let isAtStop: Bool =
+      currentPause != nil && walkState.stop?.branch == console.timeline.branchIndex
     let stopPosition: TimelinePosition? = isAtStop ? walkState.stop?.position : nil
     console.timeline.go(to: stopPosition ?? console.timeline.branch.tip)
     say(.note, Text("(You're back in the present.)", "（已回到现在。）"))
-    if !isFree { showPause() }
+    if !isOnDetour { showPause() }
   }
 
   mutating func showPreviousPause() {
-    guard shownPause != nil || !isFree && !isVisiting else {
+    guard shownPause != nil || !isOnDetour && !isVisiting else {
       return refuse(Message("Type `return` first to go back to the lesson.", "请先输入 `return` 回到课程。"))
     }
     let target = (shownPause ?? pastPauses.count - (phase == .complete ? 0 : 1)) - 1
@@ -77,20 +78,20 @@ extension Walkthrough {
   /// Restores the present console, if an earlier pause is on the screen.
   mutating func leavePastPause() {
     guard case .pastPause(_, let present)? = detour else { return }
-    putBack(to: present)
+    restoreConsole(to: present)
     detour = nil
   }
 
   mutating func resumeAfterPastPauses() {
     leavePastPause()
-    takeUpTrace()
+    resumeTrace()
     if phase == .complete { return sayComplete() }
     if let present = pastPauses.last { reprint(present) }
   }
 
   private mutating func show(pastPause number: Int) {
-    detour = .pastPause(number, from: detour?.origin ?? console)
-    putBack(to: pastPauses[number].console)
+    detour = .pastPause(number, from: detour?.savedConsole ?? console)
+    restoreConsole(to: pastPauses[number].console)
     console.settings.isManual = false
     console.debugger.pause = nil
     reprint(pastPauses[number], isPast: true)
@@ -108,12 +109,12 @@ extension Walkthrough {
       var copy = self
       copy.index = pause.index
       copy.phase = pause.phase
-      copy.pieces = []
+      copy.pendingSpans = []
       copy.showOpening()
-      spans = copy.pieces
+      spans = copy.pendingSpans
     }
     // The closing notes tell the learner what to type, which no longer applies.
     while isPast, spans.last?.style == .note { spans.removeLast() }
-    pieces += spans
+    pendingSpans += spans
   }
 }

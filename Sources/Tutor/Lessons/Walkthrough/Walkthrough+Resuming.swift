@@ -8,13 +8,13 @@ extension Walkthrough {
   /// Starts at the first step that is still open, given results from another version of the lesson.
   ///
   /// Those results earn no points here. Only replayed inputs do.
-  package mutating func goOn(after earlier: [ScoredItem]) {
+  package mutating func resume(after earlier: [ScoredItem]) {
     for item in earlier {
       if let stepIndex = lesson.index(of: item.id) { score.steps[stepIndex].take(earlier: item) }
     }
     let stepIndex = score.steps.firstIndex { $0.state == .open } ?? lesson.steps.count - 1
-    if stepIndex > 0 { putBack(to: lesson.console(at: stepIndex, like: console)) }
-    pieces = []
+    if stepIndex > 0 { restoreConsole(to: lesson.console(at: stepIndex, like: console)) }
+    pendingSpans = []
     enter(stepIndex, afterLine: false)
   }
 

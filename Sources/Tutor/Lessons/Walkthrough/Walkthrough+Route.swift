@@ -24,7 +24,7 @@ extension Walkthrough {
   }
 
   /// The index of the current step, ignoring any visit.
-  private var homeIndex: Int { visit?.home.index ?? index }
+  private var homeIndex: Int { visit?.savedLesson.index ?? index }
 
   /// Takes the steps in a recorded order, leaving out those that the lesson no longer has.
   package mutating func follow(_ ids: [String]) {
@@ -50,7 +50,7 @@ extension Walkthrough {
     guard let first = route.steps.first else {
       index = lesson.steps.count - 1
       phase = .complete
-      pieces = []
+      pendingSpans = []
       return sayComplete()
     }
     restart(at: first)
@@ -63,7 +63,7 @@ extension Walkthrough {
     if stepID == id { return true }
     guard let target = lesson.index(of: id), route.leads(from: homeIndex, to: target)
     else { return false }
-    while isFree || isVisiting { comeBack() }
+    while isOnDetour || isVisiting { leaveDetourOrVisit() }
     confirmation = nil
     while index != target, phase != .complete {
       if case .paused = phase { endWalk() } else { skip() }
@@ -72,8 +72,8 @@ extension Walkthrough {
   }
 
   private mutating func restart(at stepIndex: Int) {
-    putBack(to: lesson.console(at: stepIndex, like: console))
-    pieces = []
+    restoreConsole(to: lesson.console(at: stepIndex, like: console))
+    pendingSpans = []
     pastPauses = []
     enter(stepIndex, afterLine: false)
     keepPause(printedFrom: 0)

@@ -17,10 +17,10 @@ extension Walkthrough: Session {
   package var shortPrompt: String {
     let machine: String = console.promptElsewhere ?? "$ "
     if isInPast || hasRewoundAsAsked || shownPause != nil { return console.pastMarker + machine }
-    return isFree ? Text("(free) ", "（自由操作）")[language] + machine : machine
+    return isOnDetour ? Text("(free) ", "（自由操作）")[language] + machine : machine
   }
 
-  package var mispredictedSteps: [String] { surprises.map { score.steps[$0].id } }
+  package var mispredictedSteps: [String] { mispredictedIndexes.map { score.steps[$0].id } }
 
   package var heading: Heading? {
     guard phase != .complete || shownPause != nil else { return nil }
@@ -30,9 +30,9 @@ extension Walkthrough: Session {
   package var stepResults: [StepResult] { score.steps }
   /// True when the learner has asked to quit, or for another lesson.
   package var isOver: Bool { handover != nil }
-  package var isElsewhere: Bool { console.isElsewhere || isFree || isVisiting }
+  package var isElsewhere: Bool { console.isElsewhere || isOnDetour || isVisiting }
   package var isLookingBack: Bool {
-    if case .paused = phase, walkState.stop?.position == console.timeline.place { return false }
+    if case .paused = phase, walkState.stop?.position == console.timeline.position { return false }
     return console.isLookingBack
   }
   package mutating func drainFiles() -> [(path: String, bytes: [UInt8])] { console.drainFiles() }
@@ -48,7 +48,7 @@ extension Walkthrough: Session {
   package var items: [ScoredItem] { keptScore.steps.map(\.item) }
   package mutating func digest() -> String { console.digest() }
 
-  package var surroundings: SessionSettings {
+  package var sessionSettings: SessionSettings {
     get {
       var current: SessionSettings = settings
       current.language = console.language
@@ -58,7 +58,7 @@ extension Walkthrough: Session {
       return current
     }
     set {
-      console.surroundings = newValue
+      console.sessionSettings = newValue
       settings = newValue
     }
   }

@@ -21,9 +21,9 @@ extension Walkthrough {
   }
 
   /// Handles Enter: advances to the next pause or step, or repeats what the step is waiting for.
-  mutating func goOn() {
+  mutating func proceed() {
     if phase == .asking || phase == .working, console.timeline.isInPast,
-      beginning.snapshot.hasMoved(since: console.snapshot)
+      consoleAtStepStart.snapshot.hasMoved(since: console.snapshot)
     {
       // The learner has gone back to before the step began.
       console.timeline.go(to: console.timeline.branch.tip)
@@ -39,10 +39,10 @@ extension Walkthrough {
     case .paused(let pause):
       if returnToStop(pause) { return }
       guard walkState.isWaiting else { return walk(to: pause + 1) }
-      guard let inspection = currentPause?.inspection else { return sayWhatIsWanted() }
+      guard let inspection = currentPause?.inspection else { return sayInstructions() }
       offer(inspection)
     case .asking: remindOfAnswer()
-    case .working where currentTask?.script != nil: sayWhatIsWanted()
+    case .working where currentTask?.script != nil: sayInstructions()
     case .working:
       if !isHeadless, let offer = offerToWait() {
         return say(.hint, offer)
@@ -60,10 +60,10 @@ extension Walkthrough {
   /// Finishes the current step, and enters the next one or ends the lesson.
   mutating func finishStep() {
     if score.steps[index].state == .open { score.steps[index].settle(.right) }
-    if isVisiting { return goOnVisiting() }
+    if isVisiting { return visitNextStep() }
     if let next = route.step(after: index) {
       if route.hasCarriedResults, next != index + 1 {
-        putBack(to: lesson.console(at: next, like: console))
+        restoreConsole(to: lesson.console(at: next, like: console))
       }
       enter(next)
     } else {
@@ -83,7 +83,7 @@ extension Walkthrough {
     index = stepIndex
     // A scenario's next step can continue an SSH session.
     if console.settings.homeHost == nil || !step.before.isEmpty { leaveMachines() }
-    rest()
+    settleWorld()
     console.debugger.traceWalk = nil
     var wasRebuilt = false
     var report: StepScripts.Report = setUp()
@@ -92,7 +92,7 @@ extension Walkthrough {
       route.isRecorded && currentTask?.script == nil
       && currentTask?.checks.allHold(in: scene) == true
     if !isUntouched, isPresolved || !(step.needs + step.claims).allHold(in: scene) {
-      putBack(to: lesson.console(at: stepIndex, like: console))
+      restoreConsole(to: lesson.console(at: stepIndex, like: console))
       report = setUp()
       wasRebuilt = true
     }
@@ -129,20 +129,23 @@ extension Walkthrough {
   private mutating func setUp() -> StepScripts.Report {
     let scripts: StepScripts = step.scripts
     guard step.world != nil || !step.before.isEmpty else { return scripts.run(in: &console) }
-    if let name = step.worldName, let world = step.world, namedWorlds[name]?.language != language {
-      namedWorlds[name] = world.console(seed: console.seed, language)
+    if let name = step.worldName, let world = step.world,
+      consolesByWorldName[name]?.language != language
+    {
+      consolesByWorldName[name] = world.console(seed: console.seed, language)
     }
-    putBack(to: step.setUp(console, world: step.worldName.flatMap { namedWorlds[$0] }))
+    restoreConsole(
+      to: step.setUp(console, world: step.worldName.flatMap { consolesByWorldName[$0] }))
     return scripts.run(in: &console)
   }
 
   private mutating func beginStep() {
-    console.stand()
+    console.resetUndoLimit()
     console.beginChanges()
     console.findings.fetched = []
     if isHeadless { console.timeline.reduceCheckpoints() }
-    beginning = console
-    rehearsal = nil
+    consoleAtStepStart = console
+    consoleAfterExperiment = nil
     lastLine = ""
     truth = []
     closedQuestion = nil
@@ -156,14 +159,14 @@ extension Walkthrough {
     case .text, .walk: phase = .reading
     case .predict(let question), .question(let question):
       phase = .asking
-      truth = isHeadless ? rehearse(question) : question.right(in: console)
+      truth = isHeadless ? runExperimentAhead(question) : question.right(in: console)
       score.steps[index].truth = truth.joined(separator: ", ")
     case .task: phase = .working
     }
   }
 
   /// Ends manual stepping, and runs the world until it is settled.
-  mutating func rest() {
+  mutating func settleWorld() {
     console.settings.isManual = false
     console.debugger.pause = nil
     console.settle()
@@ -176,7 +179,7 @@ extension Walkthrough {
   }
 
   /// Replaces the console, keeping the learner's command history and display settings.
-  mutating func putBack(to other: Console) {
+  mutating func restoreConsole(to other: Console) {
     var other = other
     other.typed = console.typed
     other.language = console.language
@@ -186,7 +189,7 @@ extension Walkthrough {
     other.settings.isTerminal = console.settings.isTerminal
     other.settings.rules = console.settings.rules
     other.debugger.traceWalk = nil
-    other.stand()
+    other.resetUndoLimit()
     console = other
     guards.worldWasReplaced()
     stoppedClock = StoppedClock()
@@ -214,11 +217,11 @@ extension Walkthrough {
 
   /// Shows the walk's current pause, if there is one, and what to type.
   mutating func showPause() {
-    if currentPause == nil { sayWhatIsWanted() } else { showStop() }
+    if currentPause == nil { sayInstructions() } else { showStop() }
   }
 
   /// Tells the learner what to do next.
-  mutating func sayWhatIsWanted() {
+  mutating func sayInstructions() {
     switch phase {
     case .reading:
       if let walk = currentWalk {
@@ -277,7 +280,7 @@ extension Walkthrough {
 
   package mutating func sayDone() {
     phase = .over
-    sayWhatIsWanted()
+    sayInstructions()
   }
 
   /// The instruction for typing an answer in the question's form.
@@ -324,9 +327,9 @@ extension Walkthrough {
           "That's the end of the lesson. You started in the middle, so your progress is unchanged. To take all of it, type \(unbroken: "open \(lesson.id)").",
           "本课到此结束。你是从中间开始的，因此学习进度不变。要完整学习本课，请输入 \(unbroken: "open \(lesson.id)")。"))
     }
-    let start: Int = pieces.count
+    let start: Int = pendingSpans.count
     sayResult()
-    if !isHeadless { pieces.mark(from: start, as: .scorecard(.lesson, scorecard)) }
+    if !isHeadless { pendingSpans.mark(from: start, as: .scorecard(.lesson, scorecard)) }
   }
 
   private mutating func sayResult() {
@@ -348,14 +351,15 @@ extension Walkthrough {
     }
     sayLosses()
     if !hasPassed {
-      let needed = settings.mark.needed(of: score.possible)
+      let needed = settings.passMark.needed(of: score.possible)
       say(
         .note,
         Message(
-          "You need \(needed) (\(settings.mark.percent)%) to pass. To start over, type \(unbroken: "open \(lesson.id)").",
-          "通过需要 \(needed) 分（\(settings.mark.percent)%）。\(unbroken: "open \(lesson.id)") 可从头再学一遍。"))
+          "You need \(needed) (\(settings.passMark.percent)%) to pass. To start over, type \(unbroken: "open \(lesson.id)").",
+          "通过需要 \(needed) 分（\(settings.passMark.percent)%）。\(unbroken: "open \(lesson.id)") 可从头再学一遍。"
+        ))
     }
-    offerSurprises()
+    offerToRetryPredictions()
     offerQuiz()
     if course?.isStandalone != true {
       say(

@@ -20,16 +20,16 @@ extension Walkthrough {
     if hasCards { showChange(at: pause) } else { showHop(walk) }
     let picture = CardText(
       hasCards ? Illustrator(console.snapshot, focus).cards : [], for: console.snapshot)
-    let pictureIndex: Int = pieces.count
+    let pictureIndex: Int = pendingSpans.count
     show(part: "pause " + pause.id)
-    sayWhatIsWanted()
+    sayInstructions()
     guard hasCards else { return }
-    let used: Int = pieces.map(\.text).joined().drop { $0 == "\n" }.count { $0 == "\n" }
+    let used: Int = pendingSpans.map(\.text).joined().drop { $0 == "\n" }.count { $0 == "\n" }
     let text: TintedText = picture.text(rows: max(4, Self.screenRows - used - 1))
-    let later: [Span] = Array(pieces.dropFirst(pictureIndex))
-    pieces.removeLast(later.count)
+    let later: [Span] = Array(pendingSpans.dropFirst(pictureIndex))
+    pendingSpans.removeLast(later.count)
     page { $0.add(.picture(picture.sentences)) { $0.verbatim(.text, tinted: "\(text)\n") } }
-    pieces += later
+    pendingSpans += later
   }
 
   /// Shows the time and the sentence of the change at which the walk has paused.
@@ -67,7 +67,7 @@ extension Walkthrough {
         let picture = CardText(Illustrator(console.snapshot, focus).cards, for: console.snapshot)
         if picture.sentences.contains(values[1].prefix(20)) { return "" }
       }
-      return console.aloud("\(path): \(values[0]) -> \(values[1])").truncated(to: 160)
+      return console.forScreenReader("\(path): \(values[0]) -> \(values[1])").truncated(to: 160)
         .hanging(behind: "    ", width: console.settings.columns)
     }
     return ""

@@ -14,13 +14,13 @@ extension Walkthrough {
   package mutating func beginStudy() {
     isStudying = true
     guard guidesStudy, phase == .reading else { return }
-    pieces = []
+    pendingSpans = []
     showOpening()
   }
 
   /// The handover for `retry` or `return`; nil for any other line.
   func studyHandover(for line: String) -> Handover? {
-    guard guidesStudy, !isFree, console.shellPrompt == nil else { return nil }
+    guard guidesStudy, !isOnDetour, console.shellPrompt == nil else { return nil }
     switch line.narrowed.lowercased() {
     case "retry", "重做":
       return .open(lesson.id + "@" + lesson.steps[isComplete ? route.steps.first ?? 0 : index].id)
@@ -61,7 +61,7 @@ extension Walkthrough {
     controls.hintCost = 0
     for action in controls.actions.indices { controls.actions[action].warning = nil }
     let isDone: Bool = [.over, .complete].contains(phase) || step.kind == .text
-    guard isDone, !isFree, !isVisiting, console.shellPrompt == nil else { return controls }
+    guard isDone, !isOnDetour, !isVisiting, console.shellPrompt == nil else { return controls }
     controls.actions = phase == .complete ? [] : [Controls.Action("Keep studying", "继续往下学", "")]
     controls.actions += [
       Controls.Action("Retry the step", "重做这一步", "retry"),

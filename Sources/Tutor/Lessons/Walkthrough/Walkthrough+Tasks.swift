@@ -11,9 +11,9 @@ extension Walkthrough {
   /// Runs after each console line. Finishes the task if it is solved, and otherwise looks for an
   /// automatic hint.
   mutating func judge(after line: String) {
-    guard let task = currentTask, phase == .working, !isFree else { return }
+    guard let task = currentTask, phase == .working, !isOnDetour else { return }
     // A read-only line cannot satisfy a guard.
-    guard !guards.areViolated(at: console.timeline.place) else { return }
+    guard !guards.areViolated(at: console.timeline.position) else { return }
     var cache: Check.OutputCache = [:]
     func hold(_ checks: [Check], in scene: Check.Scene) -> Bool {
       Shortcut.sharedOutput.isEnabled
@@ -108,13 +108,13 @@ extension Walkthrough {
     }
     listViolations()
     guard guards.violations.isEmpty else { return }
-    if let hint = diagnosis(of: task) { return show(hint: hint) }
+    if let hint = matchingHint(of: task) { return show(hint: hint) }
     guard let offer else { return explainFailure() }
     say(.hint, offer)
   }
 
   mutating func showSolution(_ task: Task) {
-    for part in isHeadless ? [] : SolutionPart.all(of: task.solution, from: beginning) {
+    for part in isHeadless ? [] : SolutionPart.all(of: task.solution, from: consoleAtStepStart) {
       page { $0.show(part) }
     }
     say(
@@ -161,7 +161,7 @@ extension Walkthrough {
       say(.note, Text("Skipped. Later steps may depend on this one.", "已跳过。后面的步骤可能依赖这一步。"))
       return sayDone()
     }
-    if console.differs(from: beginning) { putBack(to: beginning) }
+    if console.differs(from: consoleAtStepStart) { restoreConsole(to: consoleAtStepStart) }
     reveal {
       $0.run(solution: task.solution)
       $0.page { $0.verbatim(.text, "\n") }
@@ -175,13 +175,13 @@ extension Walkthrough {
       isHeadless ? lines.map(SolutionPart.command) : SolutionPart.all(of: lines, from: console)
     var isFirst: Bool = true
     for part in parts {
-      let start: Int = pieces.count
+      let start: Int = pendingSpans.count
       for line in part.lines {
         show(line, staysOnMachine: !isFirst && rules.skipFollowsSSH)
         isFirst = false
       }
       guard case .edit = part else { continue }
-      pieces.removeSubrange(start...)
+      pendingSpans.removeSubrange(start...)
       page { $0.show(part) }
     }
   }

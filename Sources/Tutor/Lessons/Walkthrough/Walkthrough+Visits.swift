@@ -7,15 +7,15 @@ extension Walkthrough {
   var isVisiting: Bool { visit != nil }
 
   /// The index of the furthest step that the learner has reached.
-  var reached: Int {
-    isComplete ? score.steps.count - 1 : visit?.home.index ?? index
+  var furthestStepIndex: Int {
+    isComplete ? score.steps.count - 1 : visit?.savedLesson.index ?? index
   }
 
   /// Handles `visit STEP`, with a step's number or ID. Without an argument, it visits each step
   /// that had a wrong prediction.
   mutating func beginVisit(_ argument: String) {
     guard !argument.isEmpty else {
-      let surprises = (visit?.home ?? self).surprises
+      let surprises = (visit?.savedLesson ?? self).mispredictedIndexes
       guard let first = surprises.first else {
         return refuse(
           Message(
@@ -25,19 +25,19 @@ extension Walkthrough {
       return beginVisit(at: first, then: Array(surprises.dropFirst()))
     }
     let stepIndex = Int(argument).map { $0 - 1 } ?? lesson.index(of: argument)
-    guard let stepIndex, (0...reached).contains(stepIndex) else {
+    guard let stepIndex, (0...furthestStepIndex).contains(stepIndex) else {
       return refuse(
         Message(
-          "`visit` takes a step from 1 to \(reached + 1). Type `progress` for the list.",
-          "请在 `visit` 后写上步骤编号（1 到 \(reached + 1)）；`progress` 可列出各步。"))
+          "`visit` takes a step from 1 to \(furthestStepIndex + 1). Type `progress` for the list.",
+          "请在 `visit` 后写上步骤编号（1 到 \(furthestStepIndex + 1)）；`progress` 可列出各步。"))
     }
     beginVisit(at: stepIndex, then: [])
   }
 
   private mutating func beginVisit(at stepIndex: Int, then remaining: [Int]) {
     leavePastPause()
-    var home: Walkthrough = visit?.home ?? self
-    home.pieces = []
+    var home: Walkthrough = visit?.savedLesson ?? self
+    home.pendingSpans = []
     visit = Visit(from: home, then: remaining)
     go(toStep: stepIndex)
   }
@@ -45,7 +45,7 @@ extension Walkthrough {
   private mutating func go(toStep stepIndex: Int) {
     detour = nil
     score.steps[stepIndex].guesses = [:]
-    putBack(to: lesson.console(at: stepIndex, like: console))
+    restoreConsole(to: lesson.console(at: stepIndex, like: console))
     enter(stepIndex)
     say(
       .note,
@@ -55,8 +55,8 @@ extension Walkthrough {
   }
 
   /// At the end of a visited step, goes to the next step to visit or ends the visit.
-  mutating func goOnVisiting() {
-    guard let next = visit?.takeNextStep() else { return comeHome() }
+  mutating func visitNextStep() {
+    guard let next = visit?.takeNextStep() else { return endVisit() }
     go(toStep: next)
   }
 
@@ -66,24 +66,24 @@ extension Walkthrough {
   private var scoreAfterVisit: Score { visit?.score(after: score, rules) ?? score }
 
   /// Ends the visit, and restores the saved lesson with any improved results.
-  mutating func comeHome() {
-    guard var restored = visit?.home else { return }
+  mutating func endVisit() {
+    guard var restored = visit?.savedLesson else { return }
     restored.score = scoreAfterVisit
-    restored.pieces = pieces
-    restored.surroundings = surroundings
+    restored.pendingSpans = pendingSpans
+    restored.sessionSettings = sessionSettings
     self = restored
     say(.note, Text("(You're back where you were.)", "（回到原来的位置。）"))
     welcomeBack()
   }
 
   /// Handles `return`: ends the detour if there is one, and otherwise the visit.
-  mutating func comeBack() {
-    if isFree { endFreePlay() } else { comeHome() }
+  mutating func leaveDetourOrVisit() {
+    if isOnDetour { endFreePlay() } else { endVisit() }
   }
 
   /// At the end of the lesson, offers to revisit the steps with wrong predictions.
-  mutating func offerSurprises() {
-    let indexes = surprises
+  mutating func offerToRetryPredictions() {
+    let indexes = mispredictedIndexes
     guard !indexes.isEmpty else { return }
     let numbers = indexes.map { String($0 + 1) }
     say(
@@ -95,9 +95,9 @@ extension Walkthrough {
   }
 
   /// The indices of the steps that the learner predicted wrongly.
-  package var surprises: [Int] {
+  package var mispredictedIndexes: [Int] {
     score.steps.indices.filter {
-      score.steps[$0].isSurprise
+      score.steps[$0].isWrongPrediction
         || rules.revisesNavigation && score.steps[$0].guesses.values.contains(false)
     }
   }

@@ -10,7 +10,7 @@ extension Walkthrough {
   /// The seconds after which the task would be solved; nil if waiting does not help, or if the
   /// learner has not done anything yet.
   private var neededWait: Int? {
-    guard console.snapshot.hasMoved(since: beginning.snapshot), let task = currentTask,
+    guard console.snapshot.hasMoved(since: consoleAtStepStart.snapshot), let task = currentTask,
       task.script == nil, guards.violations.isEmpty
     else {
       return nil

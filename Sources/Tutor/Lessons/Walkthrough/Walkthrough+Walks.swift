@@ -26,15 +26,15 @@ extension Walkthrough {
   /// Starts a walk whose first command is already on the screen. The command is printed again only
   /// if other output came in between.
   mutating func beginAnnouncedWalk() {
-    let start: Int = pieces.count
+    let start: Int = pendingSpans.count
     let announced: String? = hasTerminalLayout && lastLine.isEmpty ? currentWalk?.run.first : nil
     beginWalk()
     guard let announced,
-      let end = pieces[start...].firstIndex(where: {
+      let end = pendingSpans[start...].firstIndex(where: {
         $0.source == .endOfPassage(.command(announced))
       })
     else { return }
-    pieces.removeSubrange(start...end)
+    pendingSpans.removeSubrange(start...end)
   }
 
   private mutating func start(_ line: String) {
@@ -134,9 +134,9 @@ extension Walkthrough {
     if position.event + 1 < console.world.journal.count {
       console.timeline.go(toEvent: position.event + 1)
     }
-    walkState.stop = (console.timeline.current, console.timeline.place, walkState.position)
+    walkState.stop = (console.timeline.branchIndex, console.timeline.position, walkState.position)
     walkState.position = position
-    console.stand()
+    console.resetUndoLimit()
     beginPause(walk.pauses[pause])
     showStop()
   }
@@ -148,7 +148,7 @@ extension Walkthrough {
     if case .hop = walk.pauses[pause].stop { return returnToHop(walk, pause) }
     guard let stop = walkState.stop else { return false }
     let timeline = console.timeline
-    if timeline.current == stop.branch, timeline.place < stop.position {
+    if timeline.branchIndex == stop.branch, timeline.position < stop.position {
       console.timeline.go(to: stop.position)
       // After an inspection that rewinds, the learner has asked to continue.
       guard walkState.isWaiting || walk.pauses[pause].inspection == nil else { return false }
@@ -160,7 +160,7 @@ extension Walkthrough {
     guard walkState.isWaiting || walk.pauses[pause].inspection?.target == nil else { return false }
     // The learner has started another branch in the past, so search for the event again. It may not
     // happen.
-    walkState.position = min(stop.from, WalkState.Position(event: timeline.place.events - 1))
+    walkState.position = min(stop.from, WalkState.Position(event: timeline.position.events - 1))
     self.walk(to: pause)
     return true
   }
@@ -177,7 +177,7 @@ extension Walkthrough {
     walkState.earlyLines = []
     for line in walkState.remainingLines { show(line) }
     walkState.remainingLines = []
-    rest()
+    settleWorld()
     collectIndented()
     judgeGuess()
     if text?.part("explain") != nil {

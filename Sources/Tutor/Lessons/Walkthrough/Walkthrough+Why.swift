@@ -12,8 +12,8 @@ extension Walkthrough {
   /// The first unmet goal or violated guard, with its cause and the commands that show it; nil
   /// outside a task.
   var unmetGoal: UnmetGoal? {
-    guard let task = currentTask, phase == .working, !isFree, !isHeadless else { return nil }
-    var goal = UnmetGoal(since: beginning.snapshot)
+    guard let task = currentTask, phase == .working, !isOnDetour, !isHeadless else { return nil }
+    var goal = UnmetGoal(since: consoleAtStepStart.snapshot)
     goal.shownCommands = commandsInText
     if let violation = guards.violations.first {
       goal.sentences = [violation.kind.requirement[language]]
@@ -57,7 +57,9 @@ extension Walkthrough {
 
   /// The first goal or guard of the open task that fails, in both languages.
   package var failedGoal: Text? {
-    guard let task = currentTask, phase == .working, !isFree, task.script == nil else { return nil }
+    guard let task = currentTask, phase == .working, !isOnDetour, task.script == nil else {
+      return nil
+    }
     if let violation = guards.violations.first { return violation.kind.requirement }
     let judgment: Judgment = task.judgment(in: scene)
     let words: [String] = [Language.english, .chinese].compactMap { language in

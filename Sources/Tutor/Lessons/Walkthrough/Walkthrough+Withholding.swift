@@ -24,10 +24,10 @@ extension Walkthrough {
   ///
   /// - Parameter isEarned: true if the learner answered correctly, so that nothing needs hiding.
   mutating func reveal(isEarned: Bool = false, _ work: (inout Walkthrough) -> Void) {
-    let start: Int = pieces.count
+    let start: Int = pendingSpans.count
     work(&self)
     guard hidesSolution, !isEarned else { return }
-    pieces.removeSubrange(start...)
+    pendingSpans.removeSubrange(start...)
     console.forgetCommands()
     say(.note, .solutionsWithheld)
   }
@@ -56,7 +56,7 @@ extension Walkthrough {
 extension Walkthrough {
   package var helpPolicy: HelpPolicy {
     // During a visit, the step that the learner left is still open.
-    var policy: HelpPolicy = visit?.home.helpPolicy ?? HelpPolicy()
+    var policy: HelpPolicy = visit?.savedLesson.helpPolicy ?? HelpPolicy()
     policy.lesson = lesson.id
     if phase == .asking, step.points > 0, !guidesStudy {
       let asked: [Block] = Array(

@@ -71,17 +71,17 @@ package struct Walkthrough: Sendable {
   package var index = 0
   package var phase = StepPhase.reading
   /// The console as it was when the step began.
-  @Shared package var beginning: Console
+  @Shared package var consoleAtStepStart: Console
   /// The last line that went to the console.
   var lastLine = ""
   /// The correct answer to the current question.
   package var truth: [String] = []
   /// The console after the step's experiment, saved so that a headless replay runs it only once.
-  @Shared var rehearsal: Console?
+  @Shared var consoleAfterExperiment: Console?
   /// By step index, the point at which the experiment began, after any commands of the learner.
   var experimentStarts: [Int: TrafficMark] = [:]
   /// A console for each world that has been built, by the name that steps use for the world.
-  var namedWorlds: [String: Console]
+  var consolesByWorldName: [String: Console]
   package internal(set) var guards = TaskGuards()
   package internal(set) var hints = HintState()
   var stoppedClock = StoppedClock()
@@ -94,14 +94,14 @@ package struct Walkthrough: Sendable {
   var confirmation: Confirmation?
   @Shared var detour: Detour?
   /// The line that the console is running.
-  var running: String?
+  var runningLine: String?
   package var walkState = WalkState()
   @Shared var visit: Visit?
   /// Every point at which the lesson has waited for the learner. The last is the current one until
   /// the lesson is complete.
   package var pastPauses: [PastPause] = []
   /// The output that `takeSpans` has not returned yet.
-  var pieces: [Span] = []
+  var pendingSpans: [Span] = []
 
   /// For a scenario: the result of its `ScenarioDryRun`, which the first page shows.
   let dryRunVerdict: Text?
@@ -119,9 +119,9 @@ package struct Walkthrough: Sendable {
     settings = surroundings
     route = StepRoute(stepCount: lesson.steps.count)
     console = lesson.beginning(seed: seed, surroundings.language)
-    namedWorlds = ["fresh": console]
-    console.surroundings = surroundings
-    beginning = console
+    consolesByWorldName = ["fresh": console]
+    console.sessionSettings = surroundings
+    consoleAtStepStart = console
     score = Score(lesson)
     enter(0, afterLine: false, isUntouched: true)
     keepPause(printedFrom: 0)
@@ -131,7 +131,7 @@ package struct Walkthrough: Sendable {
   /// visit that began at that step.
   var isDiagnosing: Bool {
     step.isDiagnosis && step.points > 0 && [.asking, .working].contains(phase)
-      || visit?.home.isDiagnosing == true
+      || visit?.savedLesson.isDiagnosing == true
   }
 
   /// A shell's exit status for a command that it does not find.
@@ -141,16 +141,18 @@ package struct Walkthrough: Sendable {
   var rules: Rules { settings.rules }
   var isHeadless: Bool { settings.isHeadless }
   package var step: Step { lesson.steps[index] }
-  package var isComplete: Bool { (visit?.home.phase ?? phase) == .complete }
+  package var isComplete: Bool { (visit?.savedLesson.phase ?? phase) == .complete }
   /// True if the graded work is finished and the score reaches the pass mark.
   package var hasPassed: Bool {
-    isFinished && settings.mark.isReached(by: keptScore.points, of: score.possible)
+    isFinished && settings.passMark.isReached(by: keptScore.points, of: score.possible)
   }
-  package var isFree: Bool { detour != nil }
+  package var isOnDetour: Bool { detour != nil }
   /// The index of the pause that `previous` is showing.
   var shownPause: Int? { detour?.shownPause }
   /// True if the learner is tracing a packet of their own choice rather than the lesson's.
-  var isFollowingOwnPacket: Bool { console.debugger.traceWalk.map { !$0.isOfLesson } ?? false }
+  var isFollowingOwnPacket: Bool {
+    console.debugger.traceWalk.map { !$0.isStartedByLesson } ?? false
+  }
   package var exit: Int32 { console.exit }
 
   /// The prompt, such as `selectors 4/15 > `. Its end shows what input is expected.
@@ -163,7 +165,7 @@ package struct Walkthrough: Sendable {
       switch confirmation {
       case .solution?, .solutionAsHint?, .reset?: Text("yes or no? ", "yes 还是 no？ ")
       case nil where shownPause != nil: Text("earlier > ", "回看 > ")
-      case nil where isFree: Text("free > ", "free > ")
+      case nil where isOnDetour: Text("free > ", "free > ")
       case nil where isFollowingOwnPacket: Text("trace > ", "trace > ")
       case nil where isAsking: Text("answer? ", "回答？ ")
       case nil: Text("> ", "> ")
@@ -180,7 +182,7 @@ package struct Walkthrough: Sendable {
   /// Accepts an input line. Call `advance` to run it, and `takeSpans` to get the output.
   package mutating func submit(_ line: String) {
     let line = line.trimmed
-    let start = pieces.count
+    let start = pendingSpans.count
     defer { keepPause(printedFrom: start) }
     missedGuess = nil
     if confirm(line) { return }
@@ -192,7 +194,9 @@ package struct Walkthrough: Sendable {
     if rules.revisesNavigation, isInPast, isLookingBack, Self.table.find(line)?.name == "next" {
       return returnToPresent()
     }
-    if line == "exit", !console.isElsewhere, isFree || isVisiting { return comeBack() }
+    if line == "exit", !console.isElsewhere, isOnDetour || isVisiting {
+      return leaveDetourOrVisit()
+    }
     if line == "exit", isLookingBack, case .paused(let pause) = phase, returnToStop(pause) {
       return
     }
@@ -202,22 +206,22 @@ package struct Walkthrough: Sendable {
     }
     // A shell in a container receives every line until it exits.
     if console.shellPrompt == nil, takeAnswer(line) || perform(verb: line) { return }
-    if waitingPause?.inspection != nil, !isFree, console.shellPrompt == nil,
+    if waitingPause?.inspection != nil, !isOnDetour, console.shellPrompt == nil,
       ["b", "c"].contains(line)
     {
       // These are short for back and continue, but here they are more likely meant as an answer.
-      return sayWhatIsWanted()
+      return sayInstructions()
     }
     // Typing the walk's announced command starts the walk, as Enter does.
-    if phase == .reading, !isFree, let command = currentWalk?.run.last,
+    if phase == .reading, !isOnDetour, let command = currentWalk?.run.last,
       [line, console.expandingShortcut(in: line)].contains(command)
         || hasTerminalLayout && line.withoutContinuations.squeezed == command.squeezed
     {
-      return goOn()
+      return proceed()
     }
-    takeUpTrace()
+    resumeTrace()
     if refuseToGoBack(line) { return }
-    running = line
+    runningLine = line
     lastLine = line
     console.settings.hidesCauses = isDiagnosing
     console.settings.isLesson = true
@@ -229,18 +233,18 @@ package struct Walkthrough: Sendable {
 
   /// Continues the console's line for at most `limit` events, and judges it once it has finished.
   package mutating func advance(events limit: Int) -> Advance {
-    guard let line = running else { return .finished }
+    guard let line = runningLine else { return .finished }
     let state = console.advance(events: limit)
     let mistakes: [String] = console.drainNotes(onlyMistakes: true)
     advice.hold(mistakes: mistakes, limitations: console.drainNotes())
     collect()
     guard case .finished = state else { return state }
-    let end: Int = pieces.count
-    running = nil
-    takeUpTrace()
+    let end: Int = pendingSpans.count
+    runningLine = nil
+    resumeTrace()
     advise(.spelling) { $0.guide(after: line) }
-    if exit == Self.notFound, !isFree { advise(.reminder) { $0.sayWhatIsExpected() } }
-    let start = pieces.count
+    if exit == Self.notFound, !isOnDetour { advise(.reminder) { $0.sayWhatIsExpected() } }
+    let start = pendingSpans.count
     judgeInspection(by: line)
     // A state that the learner has only rewound to is not an attempt.
     if console.isRewound { guards.timelineWasRewound() } else { judge(after: line) }
@@ -250,8 +254,8 @@ package struct Walkthrough: Sendable {
   }
 
   package mutating func takeSpans() -> [Span] {
-    defer { pieces = [] }
-    return pieces
+    defer { pendingSpans = [] }
+    return pendingSpans
   }
 
   package mutating func supply(file path: String, _ text: String?, problem: String) {
@@ -269,17 +273,17 @@ package struct Walkthrough: Sendable {
   /// Handles Ctrl-C.
   package mutating func interrupt() {
     confirmation = nil
-    guard running != nil else { return }
+    guard runningLine != nil else { return }
     console.interrupt()
     collect()
-    giveAdvice(afterOutputAt: pieces.count)
-    running = nil
+    giveAdvice(afterOutputAt: pendingSpans.count)
+    runningLine = nil
   }
 
   /// Moves the console's pending output to the lesson's output.
   mutating func collect() {
     for piece in console.drainPieces() {
-      pieces.append(Span(piece))
+      pendingSpans.append(Span(piece))
       if walkState.isWaiting { walkState.output += piece.text }
     }
   }

@@ -197,7 +197,8 @@ package struct CauseFinder {
         earlier.subject, later.subject
       ) {
         let engine: DockerEngine? = world.dockers.first { $0.host == host }
-        let containerImage: String? = engine?.containers.first { $0.name == name }?.order.image
+        let containerImage: String? = engine?.containers.first { $0.name == name }?.createOptions
+          .image
         return containerImage.map { ImageName($0).repository == ImageName(image).repository }
           ?? true
       }
@@ -282,7 +283,7 @@ extension [VisibleChange] {
 extension JournalEntry {
   fileprivate var isCommandRequest: Bool {
     if case .request(let request, _) = signal.body {
-      !request.client.isProgramOfCluster
+      !request.client.isClusterComponent
     } else {
       false
     }

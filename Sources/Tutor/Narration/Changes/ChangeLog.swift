@@ -50,7 +50,7 @@ package struct ChangeLog: Sendable {
     timeline.reduceCheckpoints()
     timeline.go(to: timeline.branch.tip)
     future = Shared(wrappedValue: timeline)
-    branch = timeline.current
+    branch = timeline.branchIndex
     inputCount = Self.inputCount(of: timeline)
     stops = [start]
     let lines = timeline.lines.filter { $0.before >= start }
@@ -62,18 +62,18 @@ package struct ChangeLog: Sendable {
         Command(
           line: injection?.line ?? "", injection: injection, before: before, at: time(at: before),
           changes: changes.count..<changes.count))
-      let end: TimelinePosition = index + 1 < starts.count ? starts[index + 1] : timeline.place
+      let end: TimelinePosition = index + 1 < starts.count ? starts[index + 1] : timeline.position
       let found: [VisibleChange] = read(from: from, to: end)
       // Nothing visible lies between a command and the changes before it, so they share a stop.
       if !found.isEmpty { stops[changes.count] = from }
       append(found)
     }
-    if !changes.isEmpty { stops[changes.count] = timeline.place }
+    if !changes.isEmpty { stops[changes.count] = timeline.position }
   }
 
   /// False once a line has been typed, or time has passed the last event that was read.
   package func isCurrent(for timeline: Timeline) -> Bool {
-    timeline.current == branch && timeline.branch.tip.events <= world.journal.count
+    timeline.branchIndex == branch && timeline.branch.tip.events <= world.journal.count
       && Self.inputCount(of: timeline) == inputCount
   }
 
@@ -84,7 +84,7 @@ package struct ChangeLog: Sendable {
 
   /// The number of changes that have happened at a point in time.
   package func count(at position: TimelinePosition) -> Int {
-    (changes.lastIndex { $0.place <= position } ?? -1) + 1
+    (changes.lastIndex { $0.position <= position } ?? -1) + 1
   }
 
   package func command(ofChange index: Int) -> Command? {
@@ -95,7 +95,7 @@ package struct ChangeLog: Sendable {
   /// occur within `horizon`.
   package mutating func extend() -> Bool {
     var timeline: Timeline = future.wrappedValue
-    let start: TimelinePosition = timeline.place
+    let start: TimelinePosition = timeline.position
     let end: Instant = world.now + Self.horizon
     var firstChangeTime: Instant?
     // Continue for 200 ms after the first change, so that a burst's repetitions can be grouped.
@@ -116,7 +116,7 @@ package struct ChangeLog: Sendable {
     }
     guard firstChangeTime != nil else { return false }
     future = Shared(wrappedValue: timeline)
-    append(read(from: start, to: timeline.place))
+    append(read(from: start, to: timeline.position))
     return true
   }
 
@@ -128,7 +128,7 @@ package struct ChangeLog: Sendable {
       grouped = Self.grouped(found) { $0.subject.objectKind.map(String.init) ?? "" }
     }
     changes += grouped
-    stops += grouped.map(\.place)
+    stops += grouped.map(\.position)
     let last: Int = commands.count - 1
     commands[last].changes = commands[last].changes.lowerBound..<changes.count
   }
@@ -176,7 +176,7 @@ package struct ChangeLog: Sendable {
         }
         position.injections += 1
       }
-      for index in count..<found.count { found[index]?.place = position }
+      for index in count..<found.count { found[index]?.position = position }
       guard position.events < end.events else { return found.compactMap { $0 } }
       count = found.count
       if let entry = world.journal[position.events] {
@@ -184,7 +184,7 @@ package struct ChangeLog: Sendable {
         packets.read(entry, number: position.events, reader, into: &found)
       }
       position.events += 1
-      for index in count..<found.count { found[index]?.place = position }
+      for index in count..<found.count { found[index]?.position = position }
     }
   }
 

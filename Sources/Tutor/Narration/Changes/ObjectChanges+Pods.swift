@@ -82,7 +82,7 @@ extension ObjectChanges {
 
   /// Explains why a new pod that already has a `nodeName` skips the scheduler; nil for other
   /// objects.
-  var bypass: Text? {
+  var schedulerBypassReason: Text? {
     guard let pod = write.new as? Object<Pod>, !pod.spec.nodeName.isEmpty else { return nil }
     return pod.metadata.controller?.kind == "Node"
       ? Text(

@@ -28,7 +28,10 @@ package struct ObjectChanges {
     default: break
     }
     guard let old = write.old else {
-      return [change(.created, "creates \(name.english)", "创建\(name.spaced)").because(bypass)]
+      return [
+        change(.created, "creates \(name.english)", "创建\(name.spaced)").because(
+          schedulerBypassReason)
+      ]
     }
     guard let new = write.new else { return [deletion(of: old).because(reclaimReason)] }
     if let old = old as? Object<Pod>, let new = new as? Object<Pod> {
@@ -62,7 +65,7 @@ package struct ObjectChanges {
   /// True if a typed command made the write, rather than a cluster component.
   var isByCommand: Bool {
     guard case .request(let request, _) = entry.signal.body else { return false }
-    return !request.client.isProgramOfCluster
+    return !request.client.isClusterComponent
   }
 
   /// The object's name in a sentence, such as `pod web-1` or `Deployment shop/web`.

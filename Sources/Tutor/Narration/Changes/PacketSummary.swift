@@ -18,7 +18,7 @@ package struct PacketSummary {
   /// Returns nil for packets that are not worth showing, such as ARP and bare acknowledgments.
   package init?(_ packet: Packet) {
     let layers: [Dissection.Layer] = Dissection(
-      packet.bytes, link: packet.network == 0 ? .raw : .ethernet
+      packet.bytes, link: packet.networkOffset == 0 ? .raw : .ethernet
     ).layers
     guard let index = layers.lastIndex(where: { $0.name == "IPv4" }), index + 1 < layers.count
     else { return nil }

@@ -69,7 +69,7 @@ package struct VisibleChange: Sendable {
   /// The event that made the change; nil for a fault and its immediate effects.
   package internal(set) var event: EventID?
   /// The point in time just after the change. Several changes can share one.
-  package var place = TimelinePosition(events: 0, injections: 0)
+  package var position = TimelinePosition(events: 0, injections: 0)
   /// The number of earlier, similar changes that were collapsed into this one.
   package internal(set) var repetitions: Int = 0
 

@@ -66,7 +66,7 @@ package struct Card: Hashable, Sendable {
   /// For a client, the sample of requests that the web page animates in a loop.
   var stream: [Journey] = []
   /// Overrides the icon that would be derived from `id`.
-  var form: String?
+  var iconOverride: String?
   /// True if the arrow points back to its parent.
   var isReply: Bool = false
   /// True for the subject of the current change.
@@ -81,7 +81,7 @@ package struct Card: Hashable, Sendable {
   var hasRoutineState: Bool = false
   var role: Role?
   /// The ID of the card that contains this one on the web page, if that card is in the picture.
-  var home: String?
+  var enclosingID: String?
   /// The root cause that `why` found, if it is in this thing.
   var cause: String = ""
 
@@ -127,7 +127,7 @@ package struct Card: Hashable, Sendable {
       ("id", .string(id)), ("kind", .string(kind)), ("name", .string(name)),
       ("state", .string(state)), ("health", .string(health?.rawValue ?? "")),
       ("facts", .array(facts)), ("parts", .array(parts.map(\.tree))),
-      ("icon", .string(form ?? icon)), ("isMarked", .bool(isMarked)),
+      ("icon", .string(iconOverride ?? icon)), ("isMarked", .bool(isMarked)),
       ("isGoal", .bool(isGoal)), ("cause", .string(cause)), ("isNamed", .bool(isNamed)),
       ("hasRoutineState", .bool(hasRoutineState)), ("isBackdrop", .bool(isBackdrop)),
       ("role", .string(role?.rawValue ?? "")), ("stream", .array(stream)),

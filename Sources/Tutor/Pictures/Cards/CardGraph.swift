@@ -51,7 +51,7 @@ package struct CardGraph: Hashable, Sendable {
       cards[card.id] = card
     }
     let hasParts: Bool = holders.values.contains(card.id)
-    if isPart, holders[card.id] == nil || card.home != scope { nest(card.id, in: scope) }
+    if isPart, holders[card.id] == nil || card.enclosingID != scope { nest(card.id, in: scope) }
     for part in tree.parts where part.kind != "layer" || !hasParts {
       add(part, under: card.id, isPart: true)
     }

@@ -28,12 +28,12 @@ extension Framing {
   /// The Services that select a workload's pods. Their endpoints change throughout a rollout.
   private static func services(of workload: any Record, _ world: World) -> [String] {
     let tables = world.api.store.tables
-    let selector = workload.selection
+    let selector = workload.podSelector
     let pod: (any Record)? = tables[Catalog.pods].sorted(namespace: workload.namespace)
       .first { selector?.matches($0.metadata.labels) == true }
     guard let pod else { return [] }
     return tables[Catalog.services].sorted(namespace: workload.namespace) {
-      $0.selection?.matches(pod.metadata.labels) == true
+      $0.podSelector?.matches(pod.metadata.labels) == true
     }.prefix(2).map { $0.name }
   }
 

@@ -125,7 +125,7 @@ extension Illustrator {
     var card = Card("", say("pod sandbox", "Pod 沙箱"), id: "Sandbox " + pod.key.text)
     card.state = worker.address
     var copy: World = world
-    copy.materialiseNetwork()
+    copy.materializeNetwork()
     guard let fabric = copy.network?.fabric, let space = fabric.namespace(named: pod.key.text)
     else { return [card] }
     for case let device? in fabric.space(space).devices {
@@ -139,7 +139,7 @@ extension Illustrator {
 
   func flannelRoutes(on node: String) -> [Card.Fact] {
     var copy: World = world
-    copy.materialiseNetwork()
+    copy.materializeNetwork()
     guard let fabric = copy.network?.fabric, let machine = fabric.machine(named: node),
       let table = fabric.flannelTable(on: machine)
     else { return [] }

@@ -39,7 +39,7 @@ extension Illustrator {
     let all: [Card] = world.dockers.filter { $0.host == host }
       .flatMap { cards(kind, in: $0) { kind == "container" || $0 == subject.name } }
     let id: String = id(of: subject)
-    return Self.has(id, all) ? all : all + [gone(kind, subject.name, id: id)]
+    return Self.has(id, all) ? all : all + [missingCard(kind, subject.name, id: id)]
   }
 
   /// The registries that images have been pushed to, each with those images.
@@ -52,7 +52,7 @@ extension Illustrator {
         Card("image", String($0.dropFirst(host.count + 1)), id: "Pushed " + $0)
       }
       for index in card.parts.indices where card.parts[index].kind == "image" {
-        card.parts[index].form = "Image"
+        card.parts[index].iconOverride = "Image"
       }
       return card
     }
@@ -76,7 +76,7 @@ extension Illustrator {
     func card(_ prefix: String, _ name: String, _ state: String, _ parts: [Card]) -> Card {
       var card = Card(kind, name, id: "\(prefix) \(name)@\(engine.host)", state: state)
       card.parts = parts
-      card.home = "Host " + engine.host
+      card.enclosingID = "Host " + engine.host
       if engine.host != Place.workstationName { card.note("", engine.host) }
       return card
     }
@@ -104,7 +104,7 @@ extension Illustrator {
     let thing = Panorama.Thing(container)
     let policy = container.limits.restart.policy
     var card = Card("container", thing.name, id: "Container \(thing.name)@\(engine.host)")
-    card.home = "Host " + engine.host
+    card.enclosingID = "Host " + engine.host
     let check: String? = container.isRunning ? container.health.map { " (\($0.status))" } : nil
     card.state = thing.state + (check ?? "")
     card.health = container.condition

@@ -36,8 +36,8 @@ extension Illustrator {
     store.parts += limited(Array(all.prefix(count)), keeping: { _ in false }) {
       var card = Card("", $0.key, id: $0.value.id)
       let key = $0.value
-      if key.count == 0 { return gone("", card.name, id: key.id) }
-      card.form = "Key"
+      if key.count == 0 { return missingCard("", card.name, id: key.id) }
+      card.iconOverride = "Key"
       card.tag(["create_revision \(key.first)", "mod_revision \(key.last)", "version \(key.count)"])
       return card
     }

@@ -63,10 +63,10 @@ extension Illustrator {
   /// it matches the picture's selector.
   private func labels(of record: any Record) -> [Card.Fact] {
     let rules: [LabelRequirement] =
-      (typedSelector ?? selecting(record)?.selection)?.requirements ?? []
+      (typedSelector ?? selecting(record)?.podSelector)?.requirements ?? []
     let hash: String = "pod-template-hash"
     let hidden: [String] = rules.contains { $0.key == hash } ? [] : [hash]
-    if let selector = record.selection, change != .labeled || !isSubject(record) {
+    if let selector = record.podSelector, change != .labeled || !isSubject(record) {
       let text: String = selector.isEmpty ? say("all pods", "所有 Pod") : selector.text
       return selector.requirements.contains { hidden.contains($0.key) }
         ? [] : [Card.Fact(label: say("selector", "选择器"), text: text, isTag: true)]
@@ -93,14 +93,14 @@ extension Illustrator {
       .flatMap(records(named:))
     let nearest = named.filter { $0.uid == record.metadata.controller?.uid }
     let changed: [(any Record)?] = [current, current.flatMap(owner), previous.flatMap(owner)]
-    return (nearest + named + changed.compactMap { $0 }).first { $0.selection != nil }
+    return (nearest + named + changed.compactMap { $0 }).first { $0.podSelector != nil }
   }
 
   private func isEnforced(_ policy: Object<NetworkPolicy>) -> Bool {
     let selected: [Object<Pod>] = world.api.store.pods(of: policy).filter(\.isReady)
     return selected.isEmpty
-      ? Investigation(snapshot).all(Pod.self).contains(where: world.isPoliced)
-      : selected.contains(where: world.isPoliced)
+      ? Investigation(snapshot).all(Pod.self).contains(where: world.enforcesPolicies)
+      : selected.contains(where: world.enforcesPolicies)
   }
 
   /// Describes a NetworkPolicy rule. Both selectors of one peer must match (`+`), and any peer may
@@ -126,7 +126,7 @@ extension Illustrator {
   /// Sets the state, health and kind-specific facts of any object other than a pod.
   private func describe(_ record: any Record, on card: inout Card) {
     let tree: Value = record.tree
-    let progress: String = record.progress
+    let progress: String = record.statusSummary
     card.state = [".phase", ".loadBalancer.ingress[0].ip", ".addresses[0].value"]
       .map { tree.text(".status" + $0) }.joined()
     card.health = Panorama.health(of: record, in: world.api)

@@ -13,7 +13,7 @@ extension Illustrator {
       guard let kind = others[goal.kind] ?? type, let name = goal.name, !finds(goal)
       else { return nil }
       var card = Card(kind, name, id: "Goal " + goal.word, state: say("to create", "待创建"))
-      card.form = kind
+      card.iconOverride = kind
       card.isGoal = true
       return card
     }

@@ -23,7 +23,7 @@ extension Illustrator {
       }
     }
     for id in graph.order where graph.holders[id] == nil {
-      guard let home = graph.cards[id]?.home else { continue }
+      guard let home = graph.cards[id]?.enclosingID else { continue }
       if id.hasPrefix("Image "), graph.cards[home] == nil {
         var host = Card("", String(home.dropFirst("Host ".count)), id: home)
         host.isBackdrop = true
@@ -31,8 +31,9 @@ extension Illustrator {
       }
       if graph.cards[home] != nil { graph.nest(id, in: home) }
     }
-    let records: [any Record] = graph.order.filter { graph.cards[$0]?.form == nil }.compactMap(
-      record(withID:))
+    let records: [any Record] = graph.order.filter { graph.cards[$0]?.iconOverride == nil }
+      .compactMap(
+        record(withID:))
     for record in records { addReferences(of: record, among: records, to: &graph) }
     for case let service as Object<Service> in records {
       let id: String = sceneID(of: service)
@@ -90,7 +91,7 @@ extension Illustrator {
       if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
       for pod in pods
       where pod.namespace == record.namespace
-        && record.selection?.matches(pod.metadata.labels) == true
+        && record.podSelector?.matches(pod.metadata.labels) == true
       {
         graph.connect(id, .selects, sceneID(of: pod))
       }
@@ -127,7 +128,8 @@ extension Illustrator {
     for (target, isMounted) in Panorama.references(of: pod) {
       if isMounted, wants(.mounts), graph.cards[target] == nil {
         let (kind, key): (String, ObjectKey) = Panorama.parts(of: target)
-        graph.add(record(withID: target).map { card(of: $0) } ?? gone(kind, key.name, id: target))
+        graph.add(
+          record(withID: target).map { card(of: $0) } ?? missingCard(kind, key.name, id: target))
       }
       graph.connect(id, isMounted ? .mounts : .uses, target)
     }
@@ -183,7 +185,8 @@ extension Illustrator {
   private func joinComponents(_ graph: inout CardGraph) {
     let ids: [String] = graph.order.filter { $0.hasPrefix("Component ") }
     let servers: [String] = ids.filter { $0.hasPrefix("Component kube-apiserver") }
-    let clients: [String] = plane.dropFirst().map(\.name) + ["kubelet", "kube-proxy"]
+    let clients: [String] =
+      controlPlaneComponents.dropFirst().map(\.name) + ["kubelet", "kube-proxy"]
     for id in ids {
       let words: [String] = id.split { " @".contains($0) }.map(String.init)
       guard words.count > 1 else { continue }

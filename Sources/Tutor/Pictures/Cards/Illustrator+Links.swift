@@ -18,7 +18,7 @@ extension Illustrator {
     var pods: [any Record] { world.api.store.tables[Catalog.pods].sorted(namespace: namespace) }
     switch card.kind {
     case "Service", "NetworkPolicy", "PodDisruptionBudget":
-      let matches: (any Record) -> Bool = { [selector = record.selection] in
+      let matches: (any Record) -> Bool = { [selector = record.podSelector] in
         selector?.matches($0.metadata.labels) == true
       }
       if kind != Catalog.services {
@@ -73,7 +73,7 @@ extension Illustrator {
       "Service": .routes, "HTTPRoute": .routes,
       "PersistentVolumeClaim": .mounts,
     ]
-    let target: Card = card ?? gone(title, name, id: title + " " + key.text)
+    let target: Card = card ?? missingCard(title, name, id: title + " " + key.text)
     return [target.reached(by: label, kinds[title] ?? .uses)]
   }
 

@@ -130,7 +130,7 @@ extension Illustrator {
   func componentCards(named subject: Framing.Subject) -> [Card] {
     let status = ClusterStatus(world)
     let names: [String] =
-      (plane.map(\.name) + ["etcd"])
+      (controlPlaneComponents.map(\.name) + ["etcd"])
       + world.kubelets.names.prefix(1).flatMap { status.agents(on: $0).map(\.name) }
     // Reading a component's status is slow, so a plain name rules out the others first.
     let requestedName = String(subject.name?.prefix { $0 != "@" } ?? "")
@@ -140,7 +140,7 @@ extension Illustrator {
   }
 
   /// The control plane's components, other than etcd. The API server is first.
-  var plane: [Component] {
+  var controlPlaneComponents: [Component] {
     [.apiServer, .scheduler, .controllerManager] + (world.hasCloud ? [.cloudControllerManager] : [])
   }
 
@@ -180,7 +180,7 @@ extension Illustrator {
         .map { card($0, on: node) }
     }
     guard cards.isEmpty else { return cards }
-    guard let component = plane.first(where: { $0.name.hasSuffix(name) }) else {
+    guard let component = controlPlaneComponents.first(where: { $0.name.hasSuffix(name) }) else {
       let title: String = name + (host.isEmpty ? "" : "@" + host)
       return world.isLaboratory || !world.kubelets.names.contains(host)
         ? [Card("", title, id: "Component " + title)] : machineCards(around: host)

@@ -55,7 +55,7 @@ extension Illustrator {
   /// Returns the cards around a changed object, or a placeholder if it has been deleted.
   func cards(ofKind kind: Int, _ key: ObjectKey) -> [Card] {
     let name: String = world.api.type(kind).resource.kind
-    let missing: Card = gone(name, key.name, id: name + " " + key.text)
+    let missing: Card = missingCard(name, key.name, id: name + " " + key.text)
     let record = world.api.store.get(kind, key)
     let isFramed = !framing.subjects.isEmpty
     if kind == Catalog.nodes { return machineCards(around: "") + (record == nil ? [missing] : []) }
@@ -146,7 +146,7 @@ extension Illustrator {
       let name: String = endpoint.title
       let other: Card =
         endpoint.targetRef?.kind != "Pod"
-        ? Card("", name) : gone("Pod", name, id: "Pod \(service.namespace)/\(name)")
+        ? Card("", name) : missingCard("Pod", name, id: "Pod \(service.namespace)/\(name)")
       var card: Card = pod.map { self.card(of: $0, isOnNode: true) } ?? other
       // Show the endpoint's own readiness, which lags slightly behind its pod's.
       let state: String = isReady ? say("ready", "就绪") : say("not ready", "未就绪")

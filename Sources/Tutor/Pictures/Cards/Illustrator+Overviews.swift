@@ -30,7 +30,9 @@ extension Illustrator {
     guard !world.kubelets.names.isEmpty else { return [] }
     var card = Card("", say("control plane", "控制平面"), id: "ControlPlane")
     if world.isManaged { card.state = say("run by the provider", "由云厂商管理") }
-    card.parts = (plane.map(\.name) + ["etcd"]).flatMap { componentCards($0, on: "") }
+    card.parts = (controlPlaneComponents.map(\.name) + ["etcd"]).flatMap {
+      componentCards($0, on: "")
+    }
     return [card]
   }
 

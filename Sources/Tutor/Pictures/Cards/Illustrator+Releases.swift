@@ -21,7 +21,7 @@ extension Illustrator {
       let name = say("revision ", "修订版本 ")
       let state = record.text(".info.status")
       var card = Card("", name + record.text(".version"), id: sceneID(of: secret), state: state)
-      card.form = "Revision"
+      card.iconOverride = "Revision"
       card.health = state.hasPrefix("pend") ? .pending : ["deployed": .ok, "failed": .down][state]
       card.note(record.text(".chart.metadata.name"), record.text(".chart.metadata.version"))
       card.note("", record.text(".info.description").truncated(to: 60))

@@ -26,7 +26,7 @@ extension Illustrator {
         card.isNamed = false
         card.parts.removeAll { $0.kind == "layer" || graph.cards[$0.id] == nil && $0.isRow }
         if stage.hidesCauses {
-          card.children.removeAll { $0.state == goneState || $0.id == Card.absenceID }
+          card.children.removeAll { $0.state == missingState || $0.id == Card.absenceID }
           // Nodes and pods keep their state, because that is the symptom.
           if !["Node ", "Host ", "Pod "].contains(where: card.id.hasPrefix) {
             card.health = nil
@@ -79,7 +79,7 @@ extension Illustrator {
       let trees: [Card] = cards(of: subject)
       let id: String = id(of: subject)
       guard var card = trees.flatMap(\.all).first(where: { $0.id == id }) ?? trees.first,
-        card.state != goneState, !subject.name.isEmpty
+        card.state != missingState, !subject.name.isEmpty
       else { return nil }
       if subjects.count > 3 { card.children = [] }
       return card

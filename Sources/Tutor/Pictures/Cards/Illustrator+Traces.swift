@@ -95,7 +95,7 @@ extension Illustrator {
 
   func balancer(_ address: IPv4Address?) -> [Card] {
     world.balancer(of: address).map {
-      [Card(say("load balancer", "负载均衡器"), $0.exposure, id: "Balancer " + $0.key.text)]
+      [Card(say("load balancer", "负载均衡器"), $0.externalEndpoint, id: "Balancer " + $0.key.text)]
     } ?? []
   }
 
@@ -142,6 +142,6 @@ extension World {
   /// The Service whose load balancer has an address.
   func balancer(of address: IPv4Address?) -> Object<Service>? {
     api.store.tables[Catalog.services].sorted().lazy.compactMap { $0 as? Object<Service> }
-      .first { $0.exposure == address?.description }
+      .first { $0.externalEndpoint == address?.description }
   }
 }

@@ -279,7 +279,7 @@ extension Illustrator {
     }
     let state: String = say("\(client.name) itself", "\(client.name) 自身")
     var port = Card("", name, id: "Address \(name) of \(client.id)", state: state)
-    port.home = client.id
+    port.enclosingID = client.id
     return [client, port.reached(by: arrival.arrow ?? "", arrival.relation)]
   }
 

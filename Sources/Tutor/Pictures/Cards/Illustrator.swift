@@ -56,7 +56,7 @@ package struct Illustrator {
     goals = focus.goals
     stage = focus.stage
     revision = past?.revision ?? world.api.store.revision
-    eventCount = past?.place.events ?? snapshot.eventCount
+    eventCount = past?.position.events ?? snapshot.eventCount
     traffic = focus.traffic
     addsTraffic = focus.addsTraffic
     commands = focus.commands
@@ -84,7 +84,7 @@ package struct Illustrator {
     guard let subject, !framing.subjects.isEmpty else { return true }
     let id: String = id(of: subject)
     return Self.has(id, namedCards)
-      || cards(of: subject).flatMap(\.all).contains { $0.id == id && $0.state == goneState }
+      || cards(of: subject).flatMap(\.all).contains { $0.id == id && $0.state == missingState }
   }
 
   /// True if a framing's subject matches something that exists.
@@ -116,7 +116,7 @@ package struct Illustrator {
     case "registry" where snapshot.kind("registry") == nil: return registryCards
     case "kubectl":
       var card = Card("", "kubectl", id: "Client kubectl")
-      card.form = "Terminal"
+      card.iconOverride = "Terminal"
       return [card]
     case "host" where world.isLaboratory, "hosts" where world.isLaboratory:
       return laboratoryCards(named: subject)
@@ -196,11 +196,11 @@ package struct Illustrator {
     return cards + [note]
   }
 
-  var goneState: String { say("(doesn't exist)", "（不存在）") }
+  var missingState: String { say("(doesn't exist)", "（不存在）") }
 
   /// The card of something that does not exist at this moment.
-  func gone(_ kind: String, _ name: String, id: String) -> Card {
-    var card = Card(kind, name, id: id, state: goneState)
+  func missingCard(_ kind: String, _ name: String, id: String) -> Card {
+    var card = Card(kind, name, id: id, state: missingState)
     card.health = .down
     return card
   }

@@ -96,7 +96,7 @@ package struct ClusterScene {
     if world.controlPlaneNodes.count > 1 {
       plane.state = Text("behind a load balancer", "位于负载均衡器之后")[language]
     }
-    plane.health = world.faults.isAway(.apiServer) || !world.hasStore ? .down : .ok
+    plane.health = world.faults.isDownOrHung(.apiServer) || !world.hasStore ? .down : .ok
     panorama.things += [client, plane]
     add(partsWithoutNode, to: plane.id, on: nil)
     let names = world.kubelets.names
@@ -180,8 +180,8 @@ package struct ClusterScene {
         thing.state += " (\(check.rawValue))"
       }
       thing.health = world.networkFault(of: engine.host) == nil ? container.condition : .down
-      thing.carried = container.order.labels
-      thing.owner = container.order.labels["com.docker.compose.project"]
+      thing.carried = container.createOptions.labels
+      thing.owner = container.createOptions.labels["com.docker.compose.project"]
       thing.created = container.created.unixMicroseconds / 1000
       panorama.things.append(thing)
     }
@@ -197,7 +197,7 @@ package struct ClusterScene {
       panorama.things.append(host)
       add(status.processes(member.units.map(\.name), on: member.name), to: host.id, on: member.name)
       for space in fabric.spaces where space.machine == member.id && space.id != member.namespace {
-        if let name = space.ownName {
+        if let name = space.netnsName {
           let address: String = space.globalAddress?.description ?? ""
           panorama.things.append(
             Thing(

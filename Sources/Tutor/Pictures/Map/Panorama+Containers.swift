@@ -29,6 +29,6 @@ extension Panorama.Thing {
     self.init(id: "Container " + container.id, kind: "Container", name: container.name)
     state = container.state == .exited ? "exited (\(container.exitCode))" : container.state.rawValue
     let ports = container.isRunning ? container.ports.map { "\($0.host)->\($0.container)" } : []
-    labels = ([container.order.image] + ports).joined(separator: " ")
+    labels = ([container.createOptions.image] + ports).joined(separator: " ")
   }
 }

@@ -7,7 +7,7 @@ import Tree
 extension Panorama {
   /// Nil for an object that runs nothing and has nothing wrong with it.
   static func health(of record: any Record, in api: APIServer) -> Health? {
-    let state: String = record.progress
+    let state: String = record.statusSummary
     if record.isBeingDeleted { return isFailure(state) ? .down : .pending }
     switch record {
     case let pod as Object<Pod>: return health(ofPod: pod, state: state, in: api)
@@ -53,7 +53,7 @@ extension Panorama {
       return endpoints?.contains { $0.conditions.ready != false } == true
     }
     guard hasEndpoint else { return .down }
-    return service.progress == "<pending>" ? .pending : nil
+    return service.statusSummary == "<pending>" ? .pending : nil
   }
 
   /// A Gateway or route is unhealthy whenever `why` has a reason for it.

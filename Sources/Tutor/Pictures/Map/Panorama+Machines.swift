@@ -22,10 +22,10 @@ extension Panorama {
       let machine = fabric.machines[space.machine.index]
       let isRoot = machine.namespace == space.id
       var kind: String = containers[space.name] == nil ? "Pod" : "Container"
-      if space.ownName != nil { kind = "netns" }
+      if space.netnsName != nil { kind = "netns" }
       things.append(
         Thing(
-          id: name(space), kind: isRoot ? "" : kind, name: space.ownName ?? name(space),
+          id: name(space), kind: isRoot ? "" : kind, name: space.netnsName ?? name(space),
           parent: isRoot ? nil : machine.name))
       for (index, device) in space.devices.enumerated() {
         guard let device, device.kind != .loopback else { continue }
@@ -42,7 +42,7 @@ extension Panorama {
     let id = name(space) + "/" + device.name
     var thing = Thing(id: id, kind: device.typeName, name: device.name)
     let addresses = device.addresses.map { "\($0.cidr)" }
-    let loose: [String] = space.ownName == nil && space.isLoose(interface.device) ? ["loose"] : []
+    let loose: [String] = space.netnsName == nil && space.isLoose(interface.device) ? ["loose"] : []
     thing.state = (addresses + loose + (device.isUp ? [] : ["DOWN"])).joined(separator: " ")
     // A bridge holds its ports.
     let bridge = device.port.flatMap { space.devices[$0.bridge]?.name }

@@ -68,7 +68,7 @@ extension Panorama {
 
 extension Object where K == Service {
   /// A Service's node ports or load balancer address; empty if it is not exposed externally.
-  var exposure: String {
+  var externalEndpoint: String {
     switch spec.type {
     case "NodePort": "NodePort " + spec.ports.map { "\($0.nodePort)" }.joined(separator: ",")
     case "LoadBalancer": status.loadBalancer.balancerAddresses.first ?? "<pending>"

@@ -59,7 +59,7 @@ struct RequestLog {
   private func isNotable(_ entry: JournalEntry) -> Bool {
     switch entry.signal.body {
     case .request(let request, _):
-      if !request.client.isProgramOfCluster { return true }
+      if !request.client.isClusterComponent { return true }
       return request.kind != Catalog.leases && request.kind != Catalog.events
         && !(entry.signal.isBackground && entry.revisions.isEmpty)
     case .dockerRequest: return true

@@ -18,7 +18,7 @@ package struct SceneCache {
     let topology: [String] = world.topology
     if let known = networks.last(where: { $0.topology == topology }) { return known.excerpt }
     var copy: World = world
-    copy.materialiseNetwork()
+    copy.materializeNetwork()
     let excerpt: NetworkExcerpt? = copy.network.map { NetworkExcerpt($0.fabric) }
     networks = networks.suffix(Self.networkLimit - 1) + [(topology, excerpt)]
     return excerpt

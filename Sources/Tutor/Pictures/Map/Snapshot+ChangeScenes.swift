@@ -21,14 +21,16 @@ extension Snapshot {
       // Changes can share a point in time, so only the cursor knows which ones were passed.
       let (log, count): (ChangeLog, Int) = changes
       let start: Int =
-        earlier.steppedChange == nil ? log.count(at: earlier.timeline.place) : earlier.changes.count
+        earlier.steppedChange == nil
+        ? log.count(at: earlier.timeline.position) : earlier.changes.count
       return Array(log.changes.prefix(count - 1).dropFirst(start))
     }
     guard hasMoved(since: earlier),
       timeline.branch.tip.events - earlier.eventCount <= Self.maxEventsRead
     else { return [] }
-    return ChangeLog(timeline, from: earlier.timeline.place, longestList: longestChangeList).changes
-      .filter { $0.place <= timeline.place }
+    return ChangeLog(timeline, from: earlier.timeline.position, longestList: longestChangeList)
+      .changes
+      .filter { $0.position <= timeline.position }
   }
 
   /// The changes of one event, which is given by its index in the journal.
@@ -36,7 +38,7 @@ extension Snapshot {
     guard let entry = world.journal[number] else { return [] }
     return ChangeReader(world).changes(in: entry).map {
       var change: VisibleChange = $0
-      change.place = timeline.place(ofEvent: number + 1)
+      change.position = timeline.position(ofEvent: number + 1)
       return change
     }
   }
@@ -49,14 +51,14 @@ extension Snapshot {
     var copy: Snapshot = self
     copy.traceWalk = nil
     copy.listedTrace = nil
-    copy.timeline.turn(to: change.place)
-    if let previous, previous.timeline.place > copy.timeline.place,
-      previous.timeline.place <= change.place
+    copy.timeline.restoreCheckpoint(to: change.position)
+    if let previous, previous.timeline.position > copy.timeline.position,
+      previous.timeline.position <= change.position
     {
       copy = previous
     }
     copy.timeline.reduceCheckpoints()
-    copy.timeline.go(to: change.place)
+    copy.timeline.go(to: change.position)
     return copy
   }
 
@@ -66,7 +68,7 @@ extension Snapshot {
   package func scenes(at change: VisibleChange, like present: Scenes, isAboutDocker: Bool)
     -> Scenes?
   {
-    let number: Int = change.place.events - 1
+    let number: Int = change.position.events - 1
     guard let store = store(at: change) else { return nil }
     var api: APIServer = world.api
     api.store = store
@@ -85,7 +87,7 @@ extension Snapshot {
 
   /// The store just after a change; nil if its history does not go back that far.
   func store(at change: VisibleChange) -> Store? {
-    guard let entry = world.journal[change.place.events - 1], entry.id == change.event
+    guard let entry = world.journal[change.position.events - 1], entry.id == change.event
     else { return nil }
     return world.api.store.reverted(to: entry.revisions.upperBound - 1)
   }

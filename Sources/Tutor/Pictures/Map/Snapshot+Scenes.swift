@@ -70,8 +70,8 @@ extension Snapshot {
     {
       // A read-only line ran in a copy of the world and left no events, so run it again in a new
       // copy to collect its requests.
-      var look = Look(line, context, in: world)
-      if case .seen = look.run() {
+      var look = ReadOnlyTrial(line, context, in: world)
+      if case .readOnly = look.run() {
         let requests = RequestLog(self, in: look.world, scene).requests(since: start)
         if !requests.isEmpty { return requests }
       }
@@ -84,13 +84,14 @@ extension Snapshot {
   /// - Parameter mayBeOlder: also accepts an older line, provided that events have happened since.
   package func lastCommand(since earlier: Snapshot, mayBeOlder: Bool) -> String? {
     guard hasMoved(since: earlier), continues(earlier) else { return nil }
-    let count = timeline.place.injections - (mayBeOlder ? 0 : earlier.timeline.place.injections)
+    let count =
+      timeline.position.injections - (mayBeOlder ? 0 : earlier.timeline.position.injections)
     return timeline.injections(before: .max).prefix(count).first(where: \.isTypedLine)?.line
   }
 
   /// True when nothing but the shell's variables has changed since an earlier state of the session.
   package func isUnchanged(since earlier: Snapshot) -> Bool {
-    let count: Int = timeline.place.injections - earlier.timeline.place.injections
+    let count: Int = timeline.position.injections - earlier.timeline.position.injections
     return eventCount == earlier.eventCount && continues(earlier)
       && world.api.store.revision == earlier.world.api.store.revision
       && timeline.injections(before: .max).prefix(count).allSatisfy {

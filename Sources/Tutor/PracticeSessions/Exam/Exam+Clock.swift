@@ -59,7 +59,7 @@ extension Exam {
     guard !isOver else { return items }
     var exam: Exam = self
     exam.stage.isHeadless = true
-    exam.pass(to: Int64(minutes + 1) * 60_000)
+    exam.setElapsedTime(to: Int64(minutes + 1) * 60_000)
     exam.end()
     return exam.items
   }

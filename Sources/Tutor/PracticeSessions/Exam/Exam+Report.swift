@@ -25,7 +25,7 @@ extension Exam {
   mutating func report() {
     guard let results else { return }
     stage.blank()
-    let start: Int = stage.pieces.count
+    let start: Int = stage.output.count
     let rows: [Scorecard] = results.enumerated().map { report($1, $0 + 1) }
     if stage.withholdsSolutions {
       stage.blank()
@@ -46,7 +46,7 @@ extension Exam {
       score: rows.reduce(0) { $0 + $1.score }, maximum: rows.reduce(0) { $0 + $1.maximum },
       passMark: passMark.percent, hasPassed: hasPassed, note: novelty?[language] ?? "",
       domains: domains, rows: rows)
-    stage.pieces.mark(from: start, as: .scorecard(.exam, card))
+    stage.output.mark(from: start, as: .scorecard(.exam, card))
   }
 
   private mutating func report(_ result: Result, _ number: Int) -> Scorecard {
@@ -72,9 +72,9 @@ extension Exam {
     if stage.withholdsSolutions {
       return Scorecard(title: [.text(title[language])], score: score, maximum: maximum, note: note)
     }
-    let start: Int = stage.pieces.count
+    let start: Int = stage.output.count
     explain(result, showsDifferences: showsDifferences(at: number - 1))
-    let details: [Span] = Array(stage.pieces[start...])
+    let details: [Span] = Array(stage.output[start...])
     let links: [StudyLink] = missedLinks(at: number - 1)
     stage.recommend(links, in: course, indent: 0)
     let row = Scorecard(

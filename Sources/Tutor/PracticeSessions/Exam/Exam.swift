@@ -92,7 +92,7 @@ package struct Exam: StagedSession {
   package var isComplete: Bool { isOver }
 
   /// Advances the exam's clock to this many milliseconds after its start.
-  package mutating func pass(to time: Int64) {
+  package mutating func setElapsedTime(to time: Int64) {
     let limit: Int64 = Int64(minutes) * 60_000
     if !isOver { clocks[current].timeSpent += max(0, min(time, limit) - now) }
     now = max(now, time)
@@ -192,7 +192,7 @@ package struct Exam: StagedSession {
       starts[taskIndex] = cluster
     }
     clusters[taskIndex] = cluster
-    stage.put(cluster)
+    stage.replaceWorld(cluster)
     show()
   }
 
@@ -210,13 +210,13 @@ package struct Exam: StagedSession {
       // The alias serves only the login shell; the program also serves sudo, xargs and scripts.
       world.install(script: "#!/bin/sh\nexec kubectl \"$@\"\n", at: "/usr/local/bin/k")
       for name in world.machineNames where name != Place.workstationName {
-        var session = world.memory(at: .host(name))
+        var session = world.shellSession(at: .host(name))
         session.aliases["k"] = "kubectl"
-        world.remember(session, at: .host(name))
+        world.setShellSession(session, at: .host(name))
       }
       console.timeline = Timeline(world)
       console.timeline.reduceCheckpoints()
-      console.settings.longestLine = Self.longestCommand
+      console.settings.lineTimeLimit = Self.longestCommand
       return console
     }
   }

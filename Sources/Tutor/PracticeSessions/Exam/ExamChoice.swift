@@ -40,7 +40,7 @@ extension Practice {
   /// Chooses an exam's tasks from each topic in turn; nil if a topic is unknown.
   ///
   /// - Parameter history: nil for a draw that depends only on the seed.
-  package func setTasks(
+  package func chooseTasks(
     topics: [String] = [], count: Int, seed: UInt64, history: ExamHistory? = nil
   ) -> [String]? {
     var pools = expanded(topics).map { topic in

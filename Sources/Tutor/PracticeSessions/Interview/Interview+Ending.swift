@@ -11,7 +11,7 @@ extension Interview {
   mutating func finish() {
     phase = .complete
     stage.blank()
-    let start: Int = stage.pieces.count
+    let start: Int = stage.output.count
     if marking == .followUps { reportSeparately() } else { reportSelfAssessment() }
     let weak: [Int] = results.indices.filter { questionIndex in
       results[questionIndex].isScored && results[questionIndex].score < Self.weakThreshold
@@ -31,7 +31,7 @@ extension Interview {
     let card = Scorecard(
       score: items.reduce(0) { $0 + $1.score }, maximum: items.reduce(0) { $0 + $1.maximum },
       note: Self.note(covering: coverage)[language], rows: rows)
-    stage.pieces.mark(from: start, as: .scorecard(.interview, card))
+    stage.output.mark(from: start, as: .scorecard(.interview, card))
   }
 
   private static func note(covering points: (covered: Int, count: Int)) -> Text {
@@ -47,7 +47,7 @@ extension Interview {
     let marked: [ScoredItem] =
       marking == .followUps ? followUpItems(at: questionIndex) : [items[questionIndex]]
     var details: PracticeContext = stage
-    details.pieces = []
+    details.output = []
     for (index, point) in question.points.enumerated() {
       details.item(result.covered?.contains(index + 1) == true ? "[x] " : "[ ] ", point.text)
     }
@@ -70,7 +70,7 @@ extension Interview {
       score: marked.reduce(0) { $0 + $1.score }, maximum: marked.reduce(0) { $0 + $1.maximum },
       hasPassed: hasPassed,
       note: Self.note(covering: (result.covered?.count ?? 0, result.count))[language],
-      details: details.pieces)
+      details: details.output)
     return stage.linking(row, to: missedLinks(at: questionIndex), in: course)
   }
 

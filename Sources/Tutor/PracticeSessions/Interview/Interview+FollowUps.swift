@@ -34,7 +34,7 @@ extension Interview {
   /// Asks the question's next follow-up, or moves on after the last one.
   mutating func askFollowUp() {
     guard let result = results.last, result.replies.count < followUps[results.count - 1].count
-    else { return asksFollowUpsFirst ? explainFollowUps() : askNext() }
+    else { return asksFollowUpsFirst ? explainFollowUps() : askOpenFollowUp() }
     phase = .choosing
     showFollowUp()
   }

@@ -43,7 +43,7 @@ extension Interview {
     stage.say(.emphasis, Text("A 30-second answer:", "半分钟的回答："))
     stage.show(question.answer)
     stage.blank()
-    if !ownAnswer.isEmpty, surroundings.isTerminal {
+    if !ownAnswer.isEmpty, sessionSettings.isTerminal {
       stage.say(.quote, Text("Your answer: " + ownAnswer, "你的回答：" + ownAnswer))
       stage.blank()
     }
@@ -64,7 +64,7 @@ extension Interview {
           "By a keyword match, you seem to mention \(numbers(proposed)). Is that right?",
           "根据关键词匹配，你似乎说到了第 \(numbers(proposed)) 点，对吗？")
       }
-    let start: Int = stage.pieces.count
+    let start: Int = stage.output.count
     stage.say(.question, heading)
     let showsBoxes: Bool = !proposed.isEmpty && !stage.console.settings.isAccessible
     for (index, point) in question.points.enumerated() {
@@ -81,7 +81,7 @@ extension Interview {
     let card = Scorecard(
       id: prompt, title: [.text(heading[language])], score: proposed.count, maximum: rows.count,
       rows: rows)
-    stage.pieces.mark(from: start, as: .scorecard(.keyPoints, card))
+    stage.output.mark(from: start, as: .scorecard(.keyPoints, card))
   }
 
   private mutating func explainMarking() {
@@ -157,7 +157,7 @@ extension Interview {
     } else {
       stage.say(.text, Text("Not scored.", "本题不计分。"))
     }
-    if asksFollowUpsFirst { askNext() } else { askFollowUp() }
+    if asksFollowUpsFirst { askOpenFollowUp() } else { askFollowUp() }
   }
 
   private func numbers(_ points: [Int]) -> String {

@@ -27,7 +27,7 @@ extension Interview {
       if $0.phase == .choosing { return $0.choose(nil) }
       if $0.phase == .reviewing { return $0.showSampleAnswer() }
       $0.closeQuestion()
-      $0.goOn()
+      $0.nextQuestion()
     },
     Row("submit", summary: Text("end the interview and list the weak questions", "结束面试，列出薄弱的题目")) {
       if $0.phase != .asking { $0.closeQuestion() }
@@ -135,7 +135,7 @@ extension Interview {
   }
 
   /// Asks the question's open-ended follow-up, which is not scored.
-  mutating func askNext() {
+  mutating func askOpenFollowUp() {
     phase = .following
     showClaims()
     stage.blank()
@@ -147,7 +147,7 @@ extension Interview {
     stage.show(question.next.ask)
     if marking == .followUps, !stage.isPaced {
       stage.show(question.next.answer)
-      return goOn()
+      return nextQuestion()
     }
     stage.say(.note, Message("(Press Enter for the answer.)", "（按回车看答案。）", role: .instruction))
   }
@@ -168,8 +168,9 @@ extension Interview {
         case .wrong: Text("Wrong.", "不对。")
         }
       let better = Text(
-        verdict.english + " " + claim.better.english, verdict.chinese + claim.better.chinese)[
-          language]
+        verdict.english + " " + claim.correction.english, verdict.chinese + claim.correction.chinese
+      )[
+        language]
       stage.page { page in
         page.blank()
         page.say(.quote, (page.isAccessible ? "" : "│ ") + words)
@@ -179,7 +180,7 @@ extension Interview {
   }
 
   /// Shows the answer to the open-ended follow-up.
-  mutating func answerNext() {
+  mutating func answerOpenFollowUp() {
     phase = .over
     stage.show(question.next.answer)
     stage.say(
@@ -193,7 +194,7 @@ extension Interview {
           "（show：打开能看到它的集群。按回车进入下一题。）", role: .terminalOnly))
   }
 
-  mutating func goOn() {
+  mutating func nextQuestion() {
     guard results.count < questions.count else { return finish() }
     phase = .asking
     stage.blank()
@@ -211,7 +212,7 @@ extension Interview {
         .note, Text("This question has no demonstration.", "这道题没有演示。"))
     }
     phase = .over
-    stage.put(demonstration.world.console(seed: seed, language))
+    stage.replaceWorld(demonstration.world.console(seed: seed, language))
     for line in demonstration.lines { stage.run(line) }
     stage.blank()
     stage.show(demonstration.words)

@@ -119,15 +119,15 @@ package struct Interview: StagedSession {
   package mutating func submit(_ line: String) {
     let line = line.trimmed
     if let letter = answer(in: line)?.first { return choose(letter) }
-    if stage.follows(line) || stage.isBusy { return stage.begin(line) }
+    if stage.advancesTrace(line) || stage.isBusy { return stage.begin(line) }
     if let (word, argument) = controlWord(in: line) { return perform(word, argument) }
     switch phase {
     case .asking: answer(line)
     case .ticking: mark(line)
     case .choosing: askAgain(after: line)
     case .reviewing: showSampleAnswer()
-    case .following: answerNext()
-    case .over: if line.isEmpty { goOn() } else { stage.begin(line) }
+    case .following: answerOpenFollowUp()
+    case .over: if line.isEmpty { nextQuestion() } else { stage.begin(line) }
     case .complete: return
     }
   }

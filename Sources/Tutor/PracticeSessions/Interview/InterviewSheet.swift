@@ -32,7 +32,7 @@ package struct InterviewSheet {
   package var list: String {
     sections.map { section in
       section.title + "\n"
-        + section.questions.map { "  \($0.ask.spoken(in: language))  (\($0.id))\n" }.joined()
+        + section.questions.map { "  \($0.ask.plainLine(in: language))  (\($0.id))\n" }.joined()
     }.joined(separator: "\n")
   }
 

@@ -34,10 +34,10 @@ extension Quiz {
     let lesson = question.lesson
     let title: Text = questionTitle
     stage.page { $0.rule(lesson: lesson, step: number, of: count, title: title[$0.language]) }
-    let start: Int = stage.pieces.count
+    let start: Int = stage.output.count
     stage.show(question.ask)
     showOptions()
-    if phase == .asking { recap = Array(stage.pieces[start...]) }
+    if phase == .asking { recap = Array(stage.output[start...]) }
     remind()
   }
 
@@ -104,12 +104,12 @@ extension Quiz {
   // MARK: Answering
 
   /// Grades an answer and shows the explanation. Nil skips the question.
-  mutating func take(_ answer: [String]?) {
+  mutating func gradeAnswer(_ answer: [String]?) {
     guard case .question(let question) = question.content else { return }
-    let start: Int = stage.pieces.count
+    let start: Int = stage.output.count
     let right = question.right(in: beginning)
     let share = answer.map { question.share(of: $0, right: right) } ?? 0
-    let score = share * worth / 1_000
+    let score = share * availableScore / 1_000
     record(answer?.joined(separator: " ") ?? "", right.joined(separator: " "), score, answer == nil)
     if let answer {
       let echo: Text = self.question.reader(for: question, in: language).echo(answer)
@@ -139,14 +139,14 @@ extension Quiz {
     else { return nil }
     return preview { quiz in
       quiz.stage.show(question.explanation)
-      guard !result.wasSkipped, result.score < worth else { return }
+      guard !result.wasSkipped, result.score < availableScore else { return }
       let words = { (text: String) in text.split(separator: " ").map(String.init) }
       quiz.correct(words(result.answer), words(result.right))
     }
   }
 
   /// The score for a correct answer, in thousandths of a point. Each hint costs a quarter.
-  var worth: Int { max(0, 4 - hints) * 250 }
+  var availableScore: Int { max(0, 4 - hints) * 250 }
 
   private func cost(_ sum: String) -> Text {
     hints == 0 ? Text("", "") : Text(" With hints: \(sum) points.", "用了提示，得 \(sum) 分。")
@@ -169,7 +169,7 @@ extension Quiz {
   /// shows the explanation.
   private mutating func explain(_ lines: [String]) {
     if !lines.isEmpty {
-      stage.put(beginning)
+      stage.replaceWorld(beginning)
       for line in lines { stage.run(line) }
     }
     stage.blank()
@@ -192,13 +192,13 @@ extension Quiz {
   ///   - withheld: if solutions are withheld, the stage from before the solution was shown. It is
   ///     restored, so the solution is kept only in `recap`.
   private mutating func end(printedFrom start: Int, withheld: PracticeContext?) {
-    recap += stage.pieces[start...]
+    recap += stage.output[start...]
     if let withheld {
       stage = withheld
       stage.say(.note, .solutionsWithheld)
     }
     phase = .over
-    guard stage.isPaced else { return goOn() }
+    guard stage.isPaced else { return nextQuestion() }
     stage.say(
       .note,
       Message(
@@ -213,10 +213,10 @@ extension Quiz {
   }
 
   /// Ends a task, and scores it with this judgment.
-  mutating func settle(_ task: TaskSpec, _ earned: Judgment) {
-    let start: Int = stage.pieces.count
+  mutating func finishTask(_ task: TaskSpec, _ earned: Judgment) {
+    let start: Int = stage.output.count
     let share = task.share(of: earned)
-    let score = share * worth / 1_000
+    let score = share * availableScore / 1_000
     record("", task.solution.joined(separator: "; "), score, share < 1_000)
     results[results.count - 1].missedMarks = earned.met.indices.filter(earned.hasFailed)
     results[results.count - 1].reason = earned.limitation?.subject[stage.language]
@@ -230,7 +230,7 @@ extension Quiz {
     let stageBeforeSolution: PracticeContext? = stage.withholdsSolutions ? stage : nil
     if share < 1_000 {
       stage.say(.note, Text("Solution:", "做法："))
-      stage.put(beginning)
+      stage.replaceWorld(beginning)
       for line in task.solution { stage.run(line) }
     }
     stage.blank()

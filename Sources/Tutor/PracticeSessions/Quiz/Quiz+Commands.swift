@@ -132,11 +132,11 @@ extension Quiz {
   }
 
   mutating func skip() {
-    guard phase == .asking else { return goOn() }
-    guard case .task(let task) = question.content else { return take(nil) }
+    guard phase == .asking else { return nextQuestion() }
+    guard case .task(let task) = question.content else { return gradeAnswer(nil) }
     // A skipped task earns the marks reached so far, including a repair that only needs time.
     if let seconds = neededWait { stage.run("sleep \(seconds)") }
-    settle(task, guarded(task.judged(in: stage.console), of: task))
+    finishTask(task, guarded(task.judged(in: stage.console), of: task))
   }
 
   private mutating func done() {
@@ -144,7 +144,7 @@ extension Quiz {
       return stage.say(.note, Text("There is no task to check here.", "这里没有需要检查的任务。"))
     }
     let judgment: Judgment = guarded(task.judged(in: stage.console), of: task)
-    if judgment.limitation != nil, !judgment.hasFailedGoal { return settle(task, judgment) }
+    if judgment.limitation != nil, !judgment.hasFailedGoal { return finishTask(task, judgment) }
     stage.list(task, judgment)
     if !stage.isHeadless, let offer = offerToWait() {
       return stage.say(.hint, offer)

@@ -38,7 +38,7 @@ extension Quiz {
     var trial: Quiz = self
     trial.stage.isHeadless = true
     if !stoppedClock.hasOffer(in: promptConsole) { trial.showNextHint() }
-    controls.hintCost = worth - trial.worth
+    controls.hintCost = availableScore - trial.availableScore
     guard case .task(let task) = question.content else { return controls }
     controls.checklist = zip(task.marks, task.judged(in: stage.console).met).map { mark, isEarned in
       (stage.values(for: mark.words).filled(mark.words.inlines(in: language)), isEarned)
@@ -66,8 +66,10 @@ extension Quiz {
 
 extension Quiz {
   package var helpPolicy: HelpPolicy {
-    guard !isOver, phase == .asking || surroundings.withholdsSolutions else { return HelpPolicy() }
-    guard !isTask || surroundings.withholdsSolutions else { return HelpPolicy() }
+    guard !isOver, phase == .asking || sessionSettings.withholdsSolutions else {
+      return HelpPolicy()
+    }
+    guard !isTask || sessionSettings.withholdsSolutions else { return HelpPolicy() }
     return HelpPolicy(
       question: isTask ? "" : ([question.ask] + question.options).flatMap { $0[language] }.wording)
   }
@@ -78,9 +80,9 @@ extension Quiz {
   package var solutions: [Span] {
     preview { quiz in
       // An unfinished task earns nothing.
-      quiz.stage.put(quiz.beginning)
+      quiz.stage.replaceWorld(quiz.beginning)
       while !quiz.isOver { quiz.skip() }
-      quiz.stage.pieces = []
+      quiz.stage.output = []
       quiz.finish()
     }
   }

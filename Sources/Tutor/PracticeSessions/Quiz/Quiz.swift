@@ -143,11 +143,12 @@ package struct Quiz: StagedSession {
   /// Sets up the current question's world, and asks the question.
   mutating func begin() {
     if let world = question.world {
-      stage.put(DeferredConsole { [seed, language] in world.console(seed: seed, language) })
-    } else if results.isEmpty, question.release != .usual {
+      stage.replaceWorld(
+        DeferredConsole { [seed, language] in world.console(seed: seed, language) })
+    } else if results.isEmpty, question.release != .defaultRelease {
       var setup: WorldSetup = Worlds.named("single") ?? WorldSetup()
       setup.use(question.release)
-      stage.put(DeferredConsole { [setup] in Console(setup) })
+      stage.replaceWorld(DeferredConsole { [setup] in Console(setup) })
     }
     initialStage = stage
     hints = 0
@@ -158,7 +159,7 @@ package struct Quiz: StagedSession {
   }
 
   /// Moves to the next question, or finishes the quiz after the last one.
-  mutating func goOn() {
+  mutating func nextQuestion() {
     let row = Scorecard(
       id: question.id, title: wording, score: results.last?.score ?? 0, maximum: 1_000,
       details: recap)
@@ -188,8 +189,8 @@ package struct Quiz: StagedSession {
       score: score, maximum: possible, passMark: passMark?.percent,
       hasPassed: passMark?.isReached(by: score, of: possible), rows: rows)
     stage.blank()
-    let start: Int = stage.pieces.count
-    defer { stage.pieces.mark(from: start, as: .scorecard(.quiz, card)) }
+    let start: Int = stage.output.count
+    defer { stage.output.mark(from: start, as: .scorecard(.quiz, card)) }
     stage.say(
       .emphasis,
       Text(
@@ -221,7 +222,7 @@ package struct Quiz: StagedSession {
   /// The question's text as one paragraph, without its listings.
   private var wording: [Inline] {
     var stage = initialStage
-    stage.surroundings = self.stage.surroundings
+    stage.sessionSettings = self.stage.sessionSettings
     let values = stage.values(for: question.ask)
     let space: [Inline] = language == .english ? [.text(" ")] : []
     return Array(
@@ -233,15 +234,15 @@ package struct Quiz: StagedSession {
 
   package mutating func submit(_ line: String) {
     let line = line.trimmed
-    if stage.follows(line) || stage.isBusy { return stage.begin(line) }
+    if stage.advancesTrace(line) || stage.isBusy { return stage.begin(line) }
     switch phase {
     case .complete: return
     case .asking where line.isEmpty: return remind()
-    case .over where line.isEmpty || ["next", "n"].contains(line.narrowed): return goOn()
+    case .over where line.isEmpty || ["next", "n"].contains(line.narrowed): return nextQuestion()
     case .asking:
       switch reading(line) {
-      case .answer(let words), .reworded(let words): return take(words)
-      case .notOffered: return askAgain(after: line)
+      case .answer(let words), .reworded(let words): return gradeAnswer(words)
+      case .invalid: return askAgain(after: line)
       case .none: break
       }
     case .over: break
@@ -267,7 +268,7 @@ package struct Quiz: StagedSession {
     guard phase == .asking, case .task(let task) = question.content else { return }
     var judgment: Judgment = task.judged(in: stage.console)
     if judgment.isSolved { judgment = guarded(judgment, of: task) }
-    if judgment.isSolved { return settle(task, judgment) }
+    if judgment.isSolved { return finishTask(task, judgment) }
     if !judgment.violations.isEmpty, judgment.violations.map(\.kind) != violations.map(\.kind) {
       stage.list(task, judgment)
     }

@@ -11,7 +11,7 @@ package struct Repetition: Hashable, Sendable {
   package init() {}
 
   /// Updates the interval from the quality of an answer, from 0 (forgotten) to 5 (perfect).
-  package mutating func take(quality: Int) {
+  package mutating func record(quality: Int) {
     let deficit = 5 - min(max(quality, 0), 5)
     guard deficit <= 2 else {
       // The answer was forgotten, so the intervals restart and the E-factor is unchanged.

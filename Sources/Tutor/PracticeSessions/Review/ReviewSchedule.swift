@@ -34,7 +34,7 @@ package struct ReviewSchedule: Hashable, Sendable {
   package func nextDue(among ids: [String]) -> Int? { ids.compactMap { items[$0]?.due }.min() }
 
   /// Records an answer's score, in thousandths of a point.
-  package mutating func take(_ id: String, score: Int, on day: Int) {
+  package mutating func record(_ id: String, score: Int, on day: Int) {
     let quality =
       switch score {
       case 1_000...: 5
@@ -46,7 +46,7 @@ package struct ReviewSchedule: Hashable, Sendable {
     var item = items[id] ?? Item(day: day)
     // SM-2 assumes that the interval has passed, so an early answer counts only if it is wrong.
     if items[id] == nil || day >= item.day + item.repetition.interval || quality < 3 {
-      item.repetition.take(quality: quality)
+      item.repetition.record(quality: quality)
       item.day = day
     }
     item.isWeak = quality < 4

@@ -22,7 +22,9 @@ struct ExpectedCommands {
           !$0.isIncomplete
         }
         guard case .task(let task) = step.content else { continue }
-        solutions += ([task.solution] + task.others).map { $0.flatMap(ShellCommand.all) }
+        solutions += ([task.solution] + task.alternativeSolutions).map {
+          $0.flatMap(ShellCommand.all)
+        }
         let commands: [ShellCommand] = task.solution.flatMap(ShellCommand.all)
         files.subtract(commands.filter(\.writesFile).flatMap(\.call))
         wrong += task.attempts.flatMap(\.lines).flatMap(ShellCommand.all)

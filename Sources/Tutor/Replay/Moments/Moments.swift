@@ -41,7 +41,7 @@ package struct Moments {
       let start = part.start
       let ids = [start.chosen, start.provenance.steps, transcript.items(in: part).map(\.id)]
       let steps = ids.first { !$0.isEmpty } ?? replayedSteps
-      withholdsSolutions = start.surroundings.withholdsSolutions
+      withholdsSolutions = start.settings.withholdsSolutions
       if number == 0 {
         addTask(start.heading, at: 0, steps)
         if readsScreens { addTasks(onScreen: turns[0].output, at: 0, steps) }
@@ -130,7 +130,7 @@ package struct Moments {
       choices[answer].map { ".。".contains($0.suffix(1)) ? String($0.dropLast()) : $0 }
         ?? answer
     }
-    let typedSuffix: String = record.ownWords.last.map { " (\"\($0)\")" } ?? ""
+    let typedSuffix: String = record.unscoredAnswers.last.map { " (\"\($0)\")" } ?? ""
     var moment = Moment(.wrong, at: position, words(answer) + typedSuffix, id: step)
     moment.answer = Moment.shortened(words(answer))
     moment.truth = truth.map(words).map(Moment.shortened)

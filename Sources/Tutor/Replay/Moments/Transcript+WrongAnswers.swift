@@ -17,7 +17,7 @@ extension Transcript {
         let answer = record.missedGuess?.answer ?? record.items.lazy.compactMap(\.answer).first
       else { continue }
       let text: Text =
-        start?.surroundings.language == .chinese
+        start?.settings.language == .chinese
         ? Text("", words + (moment.truth.map { "（正确答案：\($0)）" } ?? ""))
         : Text(words + (moment.truth.map { " (right answer: \($0))" } ?? ""), "")
       answers[id] = FirstTry.Mistake(

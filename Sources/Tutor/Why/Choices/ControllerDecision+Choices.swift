@@ -8,7 +8,7 @@ import Simulation
 extension ControllerDecision {
   /// Explains why the matched rule won over the others; nil if no rule matched.
   var ruleChoice: Choice? {
-    guard answer.location != nil, let rule else { return nil }
+    guard proxyDecision.location != nil, let rule else { return nil }
     let rivals: [ProxyRule] = served.filter {
       !$0.isCanary && !isSame($0, as: rule) && matchesPath($0)
     }.sorted { ($0.host.count, $0.path.count) > ($1.host.count, $1.path.count) }
@@ -16,7 +16,7 @@ extension ControllerDecision {
     // A rule that narrowly misses is often the one that the learner expected to match.
     let nearMisses: [ProxyRule] = served.filter {
       !matchesPath($0) && !isSame($0, as: rule) && $0.stem.count > 1
-        && answer.path.hasPrefix($0.stem)
+        && proxyDecision.path.hasPrefix($0.stem)
     }
     func missReason(_ candidate: ProxyRule) -> Text {
       if candidate.isExact { return Text("Exact, so no match", "Exact，不匹配") }
@@ -31,13 +31,14 @@ extension ControllerDecision {
       }
       + nearMisses.map { Choice.Candidate($0.title, missReason($0)) }
     return Choice(
-      .ingressRule, by: controller.rawValue, for: answer.host + answer.path, among: candidates,
+      .ingressRule, by: controller.rawValue, for: proxyDecision.host + proxyDecision.path,
+      among: candidates,
       winner: rule.title,
       .rule(
         .field(field),
         Text(
-          explanation.english + answer.rewriting.english,
-          explanation.chinese + answer.rewriting.chinese)),
+          explanation.english + proxyDecision.rewriting.english,
+          explanation.chinese + proxyDecision.rewriting.chinese)),
       evidence: [
         .describe(rule.owner, shows: rule.isRedirect ? "RequestRedirect" : rule.service.name)
       ])
@@ -48,10 +49,10 @@ extension ControllerDecision {
   }
 
   private func matchesPath(_ rule: ProxyRule) -> Bool {
-    if answer.match == .expression { return answer.path.hasPrefix(rule.stem) }
-    if rule.isExact { return rule.path == answer.path }
+    if proxyDecision.match == .expression { return proxyDecision.path.hasPrefix(rule.stem) }
+    if rule.isExact { return rule.path == proxyDecision.path }
     let prefix: String = rule.path.hasSuffix("/") ? rule.path : rule.path + "/"
-    return (answer.path + "/").hasPrefix(prefix)
+    return (proxyDecision.path + "/").hasPrefix(prefix)
   }
 
   /// Returns the field that made `rule` win over the runner-up, with an explanation.
@@ -78,7 +79,7 @@ extension ControllerDecision {
         Text("the most specific host is chosen before any path", "先按最具体的主机名选择，然后才比较路径")
       )
     }
-    if rule.isExact, !rival.isExact, answer.match != .expression {
+    if rule.isExact, !rival.isExact, proxyDecision.match != .expression {
       return (rule.pathField, Text("an Exact match beats a prefix", "Exact 匹配优先于前缀匹配"))
     }
     if rule.path.count > rival.path.count {
@@ -135,7 +136,7 @@ extension ControllerDecision {
           "each request is drawn at random by weight, and it has \(winner.weight) of \(total)",
           "每个请求按权重随机分配，它的权重占 \(winner.weight)/\(total)"))
     return Choice(
-      .backend, by: controller.rawValue, for: answer.host + answer.path,
+      .backend, by: controller.rawValue, for: proxyDecision.host + proxyDecision.path,
       among: ranked.map {
         Choice.Candidate(
           "Service " + $0.service.name, other.isCanary ? nil : Text(name: "weight: \($0.weight)"))
@@ -149,12 +150,12 @@ extension ControllerDecision {
     func setting(_ name: String) -> Setting {
       .field("metadata.annotations." + ProxyRule.annotationKey(name))
     }
-    guard answer.variables["canary"] != nil else {
+    guard proxyDecision.variables["canary"] != nil else {
       return .rule(
         setting("canary"), Text("the canary \(title) has no ready endpoint", "灰度 \(title) 没有就绪的端点"))
     }
     let header: String? = canary.annotation("canary-by-header")
-    if let header, let value = answer.headers[header] {
+    if let header, let value = proxyDecision.headers[header] {
       let decisiveValues: [String] =
         canary.annotation("canary-by-header-value").map { [$0] } ?? ["always", "never"]
       let isDecidedByHeader: Bool =
@@ -168,7 +169,7 @@ extension ControllerDecision {
             "请求带有 \(header): \(value)，而 \(title) 的 canary-by-header 优先于权重"))
       }
     }
-    if let value = answer.variables["canary_cookie"], ["always", "never"].contains(value) {
+    if let value = proxyDecision.variables["canary_cookie"], ["always", "never"].contains(value) {
       return .rule(
         setting("canary-by-cookie"),
         Text(

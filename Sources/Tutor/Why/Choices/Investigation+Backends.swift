@@ -41,7 +41,8 @@ extension Investigation {
     let isExternal: Bool =
       request.pod == nil && request.place.machineName != chosen.node
       && (node(at: "\(target)") ?? "") != request.place.machineName
-    let isLocal: Bool = target == port.address ? port.staysInside : port.staysOutside && isExternal
+    let isLocal: Bool =
+      target == port.address ? port.isInternalPolicyLocal : port.isExternalPolicyLocal && isExternal
     let policy: String = target == port.address ? "internalTrafficPolicy" : "externalTrafficPolicy"
     let hasHints: Bool = !isLocal && port.endpoints.allSatisfy { !$0.isReady || !$0.zones.isEmpty }
     let zone: String? = world.api.store.get(

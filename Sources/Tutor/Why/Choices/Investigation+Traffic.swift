@@ -83,7 +83,8 @@ extension Investigation {
   private func arrival(at number: Int, of lineage: UInt64? = nil) -> Arrival? {
     guard case .fabric(.frame(let interface, let packet))? = world.journal[number]?.signal.body,
       lineage ?? packet.lineage == packet.lineage, let summary = PacketSummary(packet),
-      let header = Dissection(packet.bytes, link: packet.network == 0 ? .raw : .ethernet).layers
+      let header = Dissection(packet.bytes, link: packet.networkOffset == 0 ? .raw : .ethernet)
+        .layers
         .last(where: { $0.name == "IPv4" }),
       let address = header.value("destination").flatMap({ IPv4Address(parsing: $0) })
     else { return nil }

@@ -134,7 +134,7 @@ extension Investigation {
           ? .file(file.name, line: line) : .earlierVersion(of: file.name, pendingLine: nil))
     }
     guard rule == .missing(.field(query)), text == layer.text, source.layers.count == 1,
-      let line = manifests.document(like: manifest, in: text)?.place(of: query)?.line
+      let line = manifests.document(like: manifest, in: text)?.position(of: query)?.line
     else { return nil }
     var origin = Origin(query, from: .file(file.name, line: line))
     origin.isAbsence = true
@@ -166,7 +166,7 @@ extension Investigation {
       guard let event = change.cause.flatMap({ world.journal.number(of: $0) }),
         event >= snapshot.timeline.start,
         case .request(let request, _)? = world.journal[event]?.signal.body,
-        !request.client.isProgramOfCluster
+        !request.client.isClusterComponent
       else { continue }
       let namespace: String = change.record.namespace
       guard change.old == nil, !["", key.namespace].contains(namespace),
@@ -178,7 +178,7 @@ extension Investigation {
           "\(remark.sentence.english), but \(record.title) is in \(namespace)",
           "\(remark.sentence.chinese)，但 \(record.title) 位于 \(namespace)"),
         severity: .remark, fix: Text("Add -n \(namespace) to the command", "给命令加上 -n \(namespace)"),
-        evidence: [Evidence("kubectl get \(record.resource.word) -A", shows: record.name)])
+        evidence: [Evidence("kubectl get \(record.resource.cliName) -A", shows: record.name)])
     }
     return nil
   }

@@ -24,7 +24,7 @@ extension Investigation {
     case is Object<Deployment>, is Object<StatefulSet>: addRemarks(about: record, to: &holds)
     default: break
     }
-    let inherited: [Reason] = holds.parts.flatMap { investigation.reasons(for: .init($0)) }
+    let inherited: [Reason] = holds.faultSources.flatMap { investigation.reasons(for: .init($0)) }
     let reasons: [Reason] = inherited.filter { $0.severity == .fault }.prefix(1) + holds.reasons
     return supersession(of: record, despite: reasons).map { [$0] } ?? reasons
   }
@@ -42,7 +42,7 @@ extension Investigation {
     let holds: Holds = holds(of: owner(of: owner(of: pod)))
     let stuck = holds.superseded?.template.keeps(reasons) == true ? nil : holds.stuck
     let hold: Reason? = stuck?.pods.contains { $0.uid == pod.uid } == true ? stuck?.reason : nil
-    guard let root = MetricsScraper.distrust(of: pod, world) ?? hold,
+    guard let root = MetricsScraper.certificateReason(of: pod, world) ?? hold,
       let answer = investigation.answers(from: reasons, past: [.init(pod)]).first,
       answer.severity == .fault || hold == nil
     else { return reasons }
@@ -60,7 +60,7 @@ extension Investigation {
 
   /// Runs a dry-run reconcile of an object. The result is empty if the controller manager is down.
   func holds(of record: any Record) -> Holds {
-    if world.faults.isAway(.controllerManager) { return Holds(record) }
+    if world.faults.isDownOrHung(.controllerManager) { return Holds(record) }
     let isScaler: Bool = record is Object<HorizontalPodAutoscaler>
     return world.controllers.holds(
       of: record, isScaler ? world.api.podMetrics : .unknown, at: world.now)
@@ -231,7 +231,7 @@ extension Investigation {
     snapshot.endedLines.suffix(3).filter { $0.text.contains("delete") }.contains { line in
       line.events.prefix(200).contains { number in
         guard let entry = world.journal[number], case .request(let request, _) = entry.signal.body,
-          request.verb == .delete, !request.client.isProgramOfCluster,
+          request.verb == .delete, !request.client.isClusterComponent,
           let old = entry.revisions.first.flatMap(world.api.store.change)?.old
         else { return false }
         return old.metadata.controllerUID == pod.metadata.controllerUID && old.uid != pod.uid
@@ -258,7 +258,7 @@ extension Investigation {
   /// Adds a remark if a node has none of a workload's pods because it became available only after
   /// they were scheduled.
   private func addImbalance(of record: any Record, to holds: inout Holds) {
-    let pods: [Object<Pod>] = holds.settled
+    let pods: [Object<Pod>] = holds.readyPods
     let unused: [String] = world.scheduler.unusedNodes(for: pods)
     guard !unused.isEmpty else { return }
     let uids = Set<String>(pods.map(\.uid))

@@ -26,7 +26,8 @@ extension Investigation {
     }
     // A one-off container that has exited matters only while it is the most recent container.
     let isHistory: Bool =
-      container.order.isExpectedToEnd && container.composeService == nil && !container.isRunning
+      container.createOptions.isExpectedToEnd && container.composeService == nil
+      && !container.isRunning
       && id != engine.recentContainers.last?.id
     if container.isBuildStep || isHistory { return found }
     let events: [Reason] = [container.reasonForKill(on: host), container.restartDecision(on: host)]
@@ -49,7 +50,7 @@ extension Investigation {
   /// up.
   func staleReasons(of container: DockerContainer, on engine: DockerEngine) -> [Reason] {
     let hasSources: Bool =
-      !container.order.sources.files.isEmpty
+      !container.createOptions.sources.files.isEmpty
       || engine.image(named: container.imageID)?.dockerfile != nil
     let disk: [String: FileNode.Content] = hasSources ? diskFiles : [:]
     return [
@@ -135,7 +136,7 @@ extension Investigation {
   /// The files of the learner's real disk as the session last read them, keyed by absolute path.
   private var diskFiles: [String: FileNode.Content] {
     var files: [String: FileNode.Content] = [:]
-    for item in snapshot.timeline.branch.injections.prefix(snapshot.timeline.place.injections)
+    for item in snapshot.timeline.branch.injections.prefix(snapshot.timeline.position.injections)
       .suffix(300)
     {
       switch item.injection {

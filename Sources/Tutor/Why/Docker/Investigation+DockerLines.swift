@@ -81,7 +81,7 @@ extension Investigation {
     if !line.text.contains(where: "'\\".contains) {
       let expanded: String? = names.first {
         container.configuration.variables[$0] != nil
-          && container.configuration.variables[$0] != container.order.sources.shell[$0]
+          && container.configuration.variables[$0] != container.createOptions.sources.shell[$0]
           && !line.text.contains("=$" + $0)
       }
       if let expanded, words.contains("echo"), !line.hasFailed {
@@ -125,7 +125,7 @@ extension Investigation {
     else { return nil }
     let older: [DockerContainer] = engine.recentContainers.filter { $0.created <= end }
     if words.first == "run" {
-      return older.last { $0.created >= start && $0.order.isExpectedToEnd }
+      return older.last { $0.created >= start && $0.createOptions.isExpectedToEnd }
     }
     return words.lazy.compactMap { word in
       older.first { $0.name == word || $0.composeService == word }

@@ -126,7 +126,7 @@ extension Investigation {
         "Apply it to \(record.namespace); the namespace comes from metadata.namespace, -n or the current context",
         "把它应用到 \(record.namespace)；命名空间由 metadata.namespace、-n 或当前上下文决定"),
       evidence: evidence + [
-        Evidence("kubectl get \(record.resource.word) -A", shows: other.namespace)
+        Evidence("kubectl get \(record.resource.cliName) -A", shows: other.namespace)
       ])
   }
 
@@ -175,7 +175,9 @@ extension Investigation {
         "\(file.name) no longer defines \(record.title), but removing an object from a file does not delete it",
         "\(file.name) 已不再定义 \(record.title)，但从文件中去掉对象并不会删除它"),
       severity: .remark, fix: Text("Remove it with kubectl delete", "用 kubectl delete 删除它"),
-      evidence: [.kubectl("get " + record.resource.word, in: record.namespace, shows: record.name)])
+      evidence: [
+        .kubectl("get " + record.resource.cliName, in: record.namespace, shows: record.name)
+      ])
   }
 
   /// Reports an object that was added to a manifest but not applied. The new object does not exist
@@ -198,7 +200,7 @@ extension Investigation {
         Text(
           "\(resource.kind) \(name) was added to \(file.name), but is not in the cluster",
           "\(file.name) 中新增了 \(resource.kind) \(name)，但集群中还没有它"),
-        severity: .remark, evidence: [Evidence("kubectl get \(resource.word) -A").lacking(name)])
+        severity: .remark, evidence: [Evidence("kubectl get \(resource.cliName) -A").lacking(name)])
       return applying(file, of: write, reason)
     }
     return nil
@@ -220,7 +222,7 @@ extension Investigation {
     var reason: Reason = reason
     guard let source = write.source else { return reason }
     let folder: String? = source.kustomization.map {
-      source.folder == world.memory(at: .workstation).folder
+      source.folder == world.shellSession(at: .workstation).folder
         ? $0 : FilePath.absolute($0, in: source.folder)
     }
     let arguments: String = folder.map { "-k " + shellQuoted($0) } ?? "-f " + shellQuoted(file.name)
@@ -315,7 +317,7 @@ extension Investigation {
     guard request.fieldValidation != .strict,
       let fault = ManifestCheck(
         type: world.api.type(request.kind), manifest: manifest, minor: world.api.release.minor
-      ).misfits().first
+      ).schemaFaults().first
     else { return nil }
     let reason: Reason = ManifestCheck.dropped(fault, from: .init(record))
     return reason.from(origin(of: reason.rule, in: request, sentAt: write.event))

@@ -23,7 +23,7 @@ struct ObjectWrite {
   var layers: [ManifestLayer] { source?.layers ?? [] }
   /// The object as the command's files define it.
   var manifest: Value? { layers.last?.tree }
-  var isByComponent: Bool { request?.client.isProgramOfCluster == true }
+  var isByComponent: Bool { request?.client.isClusterComponent == true }
 
   var body: Value? {
     switch request?.body {

@@ -52,7 +52,7 @@ extension ManifestDocument {
   func line(of path: FieldPath) -> Int? {
     let plain: [String] = ["stringData"] + path.names.dropFirst()
     let isEncoded: Bool = path.names.first == "data" && value[plain] != nil
-    return place(of: (isEncoded ? FieldPath(plain) : path).nearest(in: value).path.text)?.line
+    return position(of: (isEncoded ? FieldPath(plain) : path).nearest(in: value).path.text)?.line
   }
 }
 
@@ -71,14 +71,14 @@ extension Investigation {
     } else if source.place == .workstation {
       let diskPath: String = World.diskPath(absolutePath)
       let injections = snapshot.timeline.branch.injections.prefix(
-        snapshot.timeline.place.injections)
+        snapshot.timeline.position.injections)
       for case (_, .file(let file)) in injections.reversed().prefix(while: { $0.events > event })
       where file.path == diskPath {
         text = text ?? file.text
       }
     }
     if isHidden, text == nil || !FilePath.isWithin(absolutePath, ShellSession.home) { return nil }
-    let folder: String = world.memory(at: .workstation).folder + "/"
+    let folder: String = world.shellSession(at: .workstation).folder + "/"
     let isInWorkingFolder: Bool = source.place == .workstation && absolutePath.hasPrefix(folder)
     return SourceFile(
       name: isInWorkingFolder ? String(absolutePath.dropFirst(folder.count)) : absolutePath,

@@ -21,7 +21,7 @@ extension Investigation {
       let ownedPods = pods.lazy.filter { $0.metadata.controllerUID == record.uid }
       if let reason = ownedPods.compactMap(nodeProblem).first { return [reason] }
     }
-    guard let component = nextActors(for: record).first(where: world.faults.isAway) else {
+    guard let component = nextActors(for: record).first(where: world.faults.isDownOrHung) else {
       return []
     }
     let sentence = Text(
@@ -157,7 +157,7 @@ extension Investigation {
       return isPending || service.isBeingDeleted ? [.cloudControllerManager] : []
     }
     // Without the controller manager, a workload's status is stale, so any of them may be waiting.
-    guard world.faults.isAway(.controllerManager) else { return [] }
+    guard world.faults.isDownOrHung(.controllerManager) else { return [] }
     let isWorkload: Bool = record.resource.group == "apps" || record.resource.group == "batch"
     return isWorkload || record.isBeingDeleted ? [.controllerManager] : []
   }

@@ -49,7 +49,7 @@ extension Investigation {
   func origin(ofPath typedPath: String, in container: Place) -> Origin? {
     guard let account = account(at: container) else { return nil }
     let search: ProgramSearch = account.lookup.search
-    let path: String = FilePath.absolute(typedPath, in: search.folder)
+    let path: String = FilePath.absolute(typedPath, in: search.workingDirectory)
     let real: String? = (try? search.view.find(path, search.disks))?.path
     let view: ContainerView? = world.container(at: container)
     if let volume = account.surroundings.volumes.holding(path)

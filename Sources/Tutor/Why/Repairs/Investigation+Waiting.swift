@@ -17,7 +17,7 @@ extension Investigation {
     guard answer.severity == .fault,
       followsEdit || !answer.isCause || isStarting(answer.root.subject)
     else { return nil }
-    let things: [Thing] = things(in: answer)
+    let things: [SubjectIdentity] = identities(in: answer)
     guard answers(about: things).contains(where: { $0.severity == .fault }) else { return nil }
     var future: Snapshot = snapshot
     var healthySince: Int64?

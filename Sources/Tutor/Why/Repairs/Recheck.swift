@@ -26,22 +26,23 @@ extension Investigation {
   /// How often a failed request is retried, because a single request can miss the broken backend.
   private static let trialRequests: Int = 5
 
-  mutating func recheck(_ previous: GivenCause) -> Recheck {
+  mutating func recheck(_ previous: ReportedCause) -> Recheck {
     let timeline: Timeline = snapshot.timeline
-    guard timeline.includes(previous.place, of: previous.branch), timeline.place >= previous.place
+    guard timeline.includes(previous.position, of: previous.branch),
+      timeline.position >= previous.position
     else {
       return .obsolete
     }
-    guard timeline.place > previous.place else { return .open(nil) }
-    if previous.isStanding { return recheckState(previous) }
+    guard timeline.position > previous.position else { return .open(nil) }
+    if previous.showsInState { return recheckState(previous) }
     return previous.line.map { recheck($0, previous) } ?? .obsolete
   }
 
   /// Rechecks a cause that shows in the cluster's state, by investigating now and after a trial
   /// run.
-  private mutating func recheckState(_ previous: GivenCause) -> Recheck {
-    guard let subject = previous.things.compactMap(subject(of:)).first else { return .obsolete }
-    let current: [Answer] = answers(about: previous.things)
+  private mutating func recheckState(_ previous: ReportedCause) -> Recheck {
+    guard let subject = previous.identities.compactMap(subject(of:)).first else { return .obsolete }
+    let current: [Answer] = answers(about: previous.identities)
     let wait: Answer? = current.first { $0.severity == .waiting }
     if let created = creation(repairing: previous),
       !current.contains(where: { $0.root == previous.root })
@@ -60,7 +61,7 @@ extension Investigation {
     for minute in 1...Self.trialMinutes {
       future = future.later(by: .seconds(60))
       var investigation = Investigation(future)
-      let later: [Answer] = investigation.answers(about: previous.things)
+      let later: [Answer] = investigation.answers(about: previous.identities)
       if let again = later.first(where: { $0.repeats(previous.root) }) {
         return .open(Answer(chain: [again.root.withoutEvidence]))
       }
@@ -73,19 +74,20 @@ extension Investigation {
   }
 
   /// Rechecks a cause that only a command revealed, by running the command again on a copy.
-  private mutating func recheck(_ line: EndedLine, _ previous: GivenCause) -> Recheck {
+  private mutating func recheck(_ line: EndedLine, _ previous: ReportedCause) -> Recheck {
     let command: String = "`\(line.text.firstLine.truncated(to: 60))`"
     let created: Text? = creation(repairing: previous)
-    let wait: Answer? = answers(about: [thing(previous.root.subject)] + previous.things).first {
-      $0.severity == .waiting
-    }
+    let wait: Answer? = answers(about: [identity(previous.root.subject)] + previous.identities)
+      .first {
+        $0.severity == .waiting
+      }
     let repaired = Recheck.repaired(
       created ?? Text("\(command) works now", "\(command) 现在可以成功执行"), wait: wait)
     let isRequest: Bool =
-      if case .request = previous.root.subject { true } else { !previous.things.isEmpty }
+      if case .request = previous.root.subject { true } else { !previous.identities.isEmpty }
     // Trust the learner's own successful retry. Another run could fail, as `create` does.
     if let repeated = snapshot.endedLines.last(where: { $0.text == line.text }),
-      repeated.before >= previous.place, repeated.exit == 0, failure(of: repeated) == nil
+      repeated.before >= previous.position, repeated.exit == 0, failure(of: repeated) == nil
     {
       return repaired
     }
@@ -98,7 +100,7 @@ extension Investigation {
         // Do not report the failure again for a mistyped command, which is not a cluster problem,
         // or for a command list, which may cause its own failure.
         let isList: Bool = line.text.contains(where: ";&\n".contains)
-        return .open(previous.things.isEmpty || isList || hasReplaced(line) ? nil : answer)
+        return .open(previous.identities.isEmpty || isList || hasReplaced(line) ? nil : answer)
       }
       if round == 0, answer != nil || again.exit != 0 {
         return created == nil ? .open(nil) : repaired
@@ -127,7 +129,7 @@ extension Investigation {
 
   /// If the cause was a missing object that has been created since, returns a sentence that says
   /// so.
-  private func creation(repairing previous: GivenCause) -> Text? {
+  private func creation(repairing previous: ReportedCause) -> Text? {
     let kind: Int?
     let name: String
     switch previous.root.rule {
@@ -141,13 +143,13 @@ extension Investigation {
     }
     guard let kind else { return nil }
     let referrers: [Reason.Subject] =
-      lineage(of: previous.root.subject) + previous.things.compactMap(subject(of:))
+      lineage(of: previous.root.subject) + previous.identities.compactMap(subject(of:))
     let namespace: String? =
       world.api.type(kind).resource.isNamespaced
       ? referrers.compactMap(record(of:)).first?.namespace : ""
     guard let namespace, let record = world.api.store.get(kind, ObjectKey(namespace, name)),
       let event = snapshot.lastChange(of: kind, record.key, nil)?.cause,
-      world.journal.number(of: event) ?? 0 >= previous.place.events
+      world.journal.number(of: event) ?? 0 >= previous.position.events
     else { return nil }
     return Text("\(record.title) exists now", "\(record.title) 现在已存在")
   }

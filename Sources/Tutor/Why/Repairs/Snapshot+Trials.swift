@@ -11,11 +11,11 @@ extension Snapshot {
   /// Runs a line again on this copy. Returns nil if it needs input or exceeds the trial limits.
   mutating func retry(_ line: EndedLine) -> EndedLine? {
     guard !line.process.isRunning, line.events.count < Self.maxTrialEvents else { return nil }
-    let before: TimelinePosition = timeline.place
+    let before: TimelinePosition = timeline.position
     let effort: Int = world.totalEffort
     guard let pid = timeline.inject(.line(line.text, line.process.context)) else { return nil }
     for _ in 0..<Self.maxTrialEvents {
-      guard let process = world.process(pid), process.wantedEdit == nil,
+      guard let process = world.process(pid), process.awaitedEdit == nil,
         process.inputPrompt == nil, world.totalEffort - effort < Self.maxTrialSteps
       else { return nil }
       guard process.isRunning else {
@@ -23,7 +23,7 @@ extension Snapshot {
           process: process, exit: process.exitStatus ?? 0, before: before,
           events: before.events..<eventCount, trial: nil)
       }
-      if let path = process.wantedFile {
+      if let path = process.awaitedFile {
         timeline.inject(.file(timeline.file(path) ?? DiskFile(path: path, text: nil, problem: "")))
       } else if timeline.step() == nil {
         return nil

@@ -47,7 +47,7 @@ extension Investigation {
     guard found.isEmpty, !line.hasFailed else { return found }
     // A successful response may be the image's default page rather than the learner's files.
     let server: ContainerAccount? = request.hops.last?.server.flatMap { account(at: $0.place) }
-    return server?.unreadFiles(hasFailed: false).map { [$0] } ?? admissionReasons(of: request)
+    return server?.unreadFiles(hasFailed: false).map { [$0] } ?? policyAllowReasons(of: request)
   }
 
   /// Explains the latest request from a container or a machine.

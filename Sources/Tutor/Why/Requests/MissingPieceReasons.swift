@@ -14,16 +14,16 @@ struct MissingPieceReasons {
     let space: NetworkNamespace
     let machine: String
 
-    var english: String { space.ownName.map { "namespace \($0) on \(machine)" } ?? machine }
-    var location: String { (space.ownName == nil ? "on " : "in ") + english }
+    var english: String { space.netnsName.map { "namespace \($0) on \(machine)" } ?? machine }
+    var location: String { (space.netnsName == nil ? "on " : "in ") + english }
     /// `english` for the start of a sentence.
-    var opening: String { space.ownName.map { "Namespace \($0) on \(machine)" } ?? machine }
-    var chinese: String { space.ownName.map { "\(machine) 上的命名空间 \($0)" } ?? machine }
+    var opening: String { space.netnsName.map { "Namespace \($0) on \(machine)" } ?? machine }
+    var chinese: String { space.netnsName.map { "\(machine) 上的命名空间 \($0)" } ?? machine }
 
     /// Returns the command that runs `line` in this namespace when typed on its machine.
     func command(_ line: String) -> String {
       let sudo: String = machine == Place.workstationName ? "sudo " : ""
-      guard let name = space.ownName.map(shellQuoted) else { return sudo + line }
+      guard let name = space.netnsName.map(shellQuoted) else { return sudo + line }
       if line.hasPrefix("ip ") { return sudo + "ip -n " + name + line.dropFirst(2) }
       return sudo + "ip netns exec \(name) " + line
     }
@@ -225,7 +225,7 @@ struct MissingPieceReasons {
     return reason(
       .missing(.object(kind: "route", name: "\(address)")), sentence,
       fix: site.fix(
-        "ip route add \(site.space.ownName == nil ? subnet(of: address) : "default") via GATEWAY"),
+        "ip route add \(site.space.netnsName == nil ? subnet(of: address) : "default") via GATEWAY"),
       site.evidence("ip route").lacking("default via"))
   }
 

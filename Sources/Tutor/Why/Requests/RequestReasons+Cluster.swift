@@ -294,7 +294,7 @@ extension RequestReasons {
             "使用 kubectl port-forward，或者节点的地址加 NodePort 类型 Service 的 nodePort"),
           evidence: [
             .kubectl(
-              "get \(record.resource.word) \(record.name) -o wide", in: record.namespace,
+              "get \(record.resource.cliName) \(record.name) -o wide", in: record.namespace,
               shows: shown)
           ])
       ]
@@ -388,7 +388,7 @@ extension RequestReasons {
     case .noTCPListener, .noUDPListener, .rejected: return [Reason(subject, .symptom, sentence)]
     default:
       // kube-proxy would have replaced a Service's address with a pod's.
-      let proxy: [Component] = world.isOfServices(target) ? [.unit("kube-proxy", on: machine)] : []
+      let proxy: [Component] = world.isClusterIP(target) ? [.unit("kube-proxy", on: machine)] : []
       let agents: [Component] = targetNode.map { [.flanneld($0), .flanneld(machine)] } ?? proxy
       let blockers: [Reason.Subject] =
         [.machine(targetNode ?? machine)] + agents.map { .component($0) }

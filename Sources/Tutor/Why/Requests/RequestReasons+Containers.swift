@@ -110,7 +110,7 @@ extension RequestReasons {
 
   private func networks(of container: DockerContainer?) -> [String] {
     guard let owner = container.flatMap({ engine?.networkOwner(of: $0) }) else { return ["host"] }
-    return owner.endpoints.isEmpty ? [owner.order.network] : owner.endpoints.map(\.network)
+    return owner.endpoints.isEmpty ? [owner.createOptions.network] : owner.endpoints.map(\.network)
   }
 
   private func state(of stopped: DockerContainer) -> Evidence {
@@ -215,7 +215,7 @@ extension RequestReasons {
       request.stages.failure == .connection(.connectionRefused)
     else { return nil }
     let intended: DockerContainer? =
-      containers.first { $0.order.ports.contains { $0.host == port } }
+      containers.first { $0.createOptions.ports.contains { $0.host == port } }
       ?? containers.first { ports(of: $0).contains(port) }
     if networks(of: request.container) != ["host"] {
       guard let intended, intended.id != request.container?.id else {

@@ -11,7 +11,7 @@ extension RequestReasons {
       let forward = all.last(where: { $0.local == port })
         ?? all.last(where: { $0.state == .running && $0.remote == port }),
       world.docker.engine(on: machine)?.containers.contains(where: {
-        $0.order.ports.contains { $0.host == port }
+        $0.createOptions.ports.contains { $0.host == port }
       }) != true
     else { return nil }
     let pod: Object<Pod>? = world.api.store.get(Pod.self, forward.pod)

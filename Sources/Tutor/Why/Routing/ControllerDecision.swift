@@ -26,7 +26,7 @@ package struct ControllerDecision {
   let investigation: Investigation
   let controller: ProxyController
   /// What nginx did with the request. Its `ownStatus` is set if nginx responded by itself.
-  let answer: ProxyDecision
+  let proxyDecision: ProxyDecision
   /// The rules of every Ingress or HTTPRoute.
   let all: [ProxyRule]
   /// The rules in effect for the request's host and port.
@@ -40,7 +40,7 @@ package struct ControllerDecision {
     self.request = request
     self.investigation = investigation
     self.controller = controller
-    self.answer = answer
+    self.proxyDecision = answer
     let owners: [any Record] =
       controller == .ingress
       ? investigation.all(Ingress.self)
@@ -53,36 +53,43 @@ package struct ControllerDecision {
     }
   }
 
-  var upstreamName: String? { answer.variables["proxy_upstream_name"] ?? answer.backend }
+  var upstreamName: String? {
+    proxyDecision.variables["proxy_upstream_name"] ?? proxyDecision.backend
+  }
 
   /// The rule that nginx applied; nil if none matched, or if it has changed since.
   package var rule: ProxyRule? {
-    guard answer.ownStatus != 404 else { return nil }
-    if controller == .gateway, let status = answer.ownStatus, (300..<400).contains(status) {
+    guard proxyDecision.ownStatus != 404 else { return nil }
+    if controller == .gateway, let status = proxyDecision.ownStatus, (300..<400).contains(status) {
       return ProxyRule.nearest(
-        to: answer, among: served.filter { $0.isRedirect && answer.path.hasPrefix($0.stem) })
+        to: proxyDecision,
+        among: served.filter { $0.isRedirect && proxyDecision.path.hasPrefix($0.stem) })
     }
-    guard let owner = answer.variables["ingress_name"], let location = answer.location?.name else {
+    guard let owner = proxyDecision.variables["ingress_name"],
+      let location = proxyDecision.location?.name
+    else {
       return ProxyRule.nearest(
-        to: answer, among: served.filter { upstreamName ?? $0.upstream == $0.upstream })
+        to: proxyDecision, among: served.filter { upstreamName ?? $0.upstream == $0.upstream })
     }
     let ownerRules: [ProxyRule] = served.filter {
       $0.owner.name == owner
         && ([$0.path, "^" + $0.path, $0.path + "/"].contains(location) || $0.path == location + "/")
     }
     let used: [ProxyRule] = ownerRules.filter { $0.upstream == upstreamName }
-    return ProxyRule.nearest(to: answer, among: used.isEmpty ? ownerRules : used)
+    return ProxyRule.nearest(to: proxyDecision, among: used.isEmpty ? ownerRules : used)
   }
 
   /// Explains an error or redirect response. `upstream` holds the reasons why nginx's own request
   /// to the backend failed.
   func reasons(upstream: [Reason]) -> [Reason] {
-    guard answer.status >= 300 else { return upstream }
+    guard proxyDecision.status >= 300 else { return upstream }
     guard let rule else { return unmatched.map { [$0] } ?? upstream }
     if let reason = lostPath ?? refusal(by: rule) ?? unknownPath(of: rule, upstream) {
       return [reason.with(.fault)]
     }
-    guard answer.status == (answer.forwarded == nil ? 503 : 502) else { return upstream }
+    guard proxyDecision.status == (proxyDecision.forwarded == nil ? 503 : 502) else {
+      return upstream
+    }
     let used: ProxyRule = served.first { $0.isCanary && $0.upstream == upstreamName } ?? rule
     let authentication: Reason? = (rule.owner as? Object<Ingress>).flatMap(
       investigation.world.ingressStore.authenticationReason)
@@ -99,12 +106,12 @@ package struct ControllerDecision {
   private var unmatched: Reason? {
     // Prefer a rule that would have matched the path to one that is merely similar.
     let intended: ProxyRule? = ProxyRule.nearest(
-      to: answer, among: all.filter { answer.path.hasPrefix($0.stem) })
+      to: proxyDecision, among: all.filter { proxyDecision.path.hasPrefix($0.stem) })
     let isRepaired: Bool =
-      intended.map { hasChanged($0) && (!$0.isExact || $0.path == answer.path) } ?? false
+      intended.map { hasChanged($0) && (!$0.isExact || $0.path == proxyDecision.path) } ?? false
     let miss: Reason? =
-      answer.status == 404 && answer.forwarded == nil && !isRepaired
-      ? ProxyRule.miss(of: answer, among: all) : nil
+      proxyDecision.status == 404 && proxyDecision.forwarded == nil && !isRepaired
+      ? ProxyRule.miss(of: proxyDecision, among: all) : nil
     return intended.flatMap {
       investigation.rejection(of: $0.owner) ?? miss
         ?? investigation.backend(of: $0, hasFailed: true)
@@ -114,12 +121,12 @@ package struct ControllerDecision {
   /// Explains a response that nginx gave by itself because of one of the rule's settings.
   private func refusal(by rule: ProxyRule) -> Reason? {
     // 497 is nginx's internal status for plain HTTP sent to a TLS port.
-    if answer.ownStatus == 497 {
-      return answer.plainHTTP(
+    if proxyDecision.ownStatus == 497 {
+      return proxyDecision.plainHTTP(
         to: rule.owner.title, .init(rule.owner), [.describe(rule.owner, shows: "")])
     }
     guard controller == .ingress, case .directive(let line)? = request.refusal else { return nil }
-    if answer.ownStatus == 308, answer.location == nil {
+    if proxyDecision.ownStatus == 308, proxyDecision.location == nil {
       let name: String =
         rule.annotation("force-ssl-redirect") == "true" ? "force-ssl-redirect" : "ssl-redirect"
       let key: String = ProxyRule.annotationKey(name)
@@ -132,7 +139,7 @@ package struct ControllerDecision {
     guard let names = Self.annotations[line.name] else { return nil }
     let name: String = names.first { rule.annotation($0) != nil } ?? names[0]
     if hasChanged(rule), rule.annotation(name) != line.arguments.first { return nil }
-    let (action, fix) = answer.effect(of: line, setting: ProxyRule.annotationKey(name))
+    let (action, fix) = proxyDecision.effect(of: line, setting: ProxyRule.annotationKey(name))
     return reason(rule, name, action, fix: fix)
   }
 
@@ -149,20 +156,21 @@ package struct ControllerDecision {
     let isUnchanged: Bool =
       controller == .ingress
       ? rule.annotation("rewrite-target") == rewriteTarget : !hasChanged(rule)
-    guard isUnchanged, let (action, fix) = answer.unknownPath(under: rule.stem, setting: setting)
+    guard isUnchanged,
+      let (action, fix) = proxyDecision.unknownPath(under: rule.stem, setting: setting)
     else { return nil }
     var found: Reason = reason(rule, "rewrite-target", action, fix: fix)
     found.evidence += investigation.backendLog(of: request)
     return found.because(investigation.backendLacksFile(of: request) ? upstream : [])
   }
 
-  private var rewriteTarget: String? { answer.rewrite?.arguments.dropFirst().first }
+  private var rewriteTarget: String? { proxyDecision.rewrite?.arguments.dropFirst().first }
 
   /// Reports a rewrite that discards the rest of the path, regardless of the backend's response.
   var lostPath: Reason? {
     guard let target = rewriteTarget, let rule, rule.annotation("rewrite-target") == target,
-      let sent = answer.forwarded?.request.path, sent != answer.path,
-      answer.path.dropFirst(rule.stem.count).contains(where: { $0 != "/" })
+      let sent = proxyDecision.forwarded?.request.path, sent != proxyDecision.path,
+      proxyDecision.path.dropFirst(rule.stem.count).contains(where: { $0 != "/" })
     else { return nil }
     let groups: [Int] = zip(target, target.dropFirst()).compactMap {
       $0 == "$" ? $1.wholeNumberValue : nil
@@ -173,33 +181,35 @@ package struct ControllerDecision {
     let fix = Text(
       "Use the path \(pattern) (pathType ImplementationSpecific) with rewrite-target: \(group), or remove the annotation",
       "把路径改为 \(pattern)（pathType 为 ImplementationSpecific）并设置 rewrite-target: \(group)，或删除该注解")
-    if let absent = groups.first(where: { $0 > answer.groupCount }) {
+    if let absent = groups.first(where: { $0 > proxyDecision.groupCount }) {
       return reason(
         rule, "rewrite-target",
         Text(
-          "rewrites \(answer.path) to \(sent), because rewrite-target: \(target) refers to capture group \(absent), which its path \(rule.path) does not have",
-          "把 \(answer.path) 重写成了 \(sent)，因为 rewrite-target: \(target) 引用了第 \(absent) 个捕获组，而路径 \(rule.path) 中没有该捕获组"
+          "rewrites \(proxyDecision.path) to \(sent), because rewrite-target: \(target) refers to capture group \(absent), which its path \(rule.path) does not have",
+          "把 \(proxyDecision.path) 重写成了 \(sent)，因为 rewrite-target: \(target) 引用了第 \(absent) 个捕获组，而路径 \(rule.path) 中没有该捕获组"
         ), fix: fix)
     }
     guard !target.contains("$") else { return nil }
     // Serving one page for every path may be intended, but not when a file such as a style sheet
     // was requested.
     let isFile: Bool =
-      answer.path.split(separator: "/").last.map { $0.contains(".") && $0 != "index.html" } ?? false
+      proxyDecision.path.split(separator: "/").last.map { $0.contains(".") && $0 != "index.html" }
+      ?? false
     return reason(
       rule, "rewrite-target",
       Text(
-        "rewrites \(answer.path) to \(sent), because rewrite-target: \(target) replaces the whole path, not only the prefix",
-        "把 \(answer.path) 重写成了 \(sent)，因为 rewrite-target: \(target) 替换的是整个路径，而不只是前缀"), fix: fix
+        "rewrites \(proxyDecision.path) to \(sent), because rewrite-target: \(target) replaces the whole path, not only the prefix",
+        "把 \(proxyDecision.path) 重写成了 \(sent)，因为 rewrite-target: \(target) 替换的是整个路径，而不只是前缀"),
+      fix: fix
     ).with(isFile ? .fault : .remark)
   }
 
   /// Reports the annotation that causes a redirect loop.
   func loop(to target: String) -> Reason? {
     let names: [String] =
-      if answer.location != nil {
+      if proxyDecision.location != nil {
         ["temporal-redirect", "permanent-redirect", "rewrite-target"]
-      } else if answer.ownStatus == 308 {
+      } else if proxyDecision.ownStatus == 308 {
         ["force-ssl-redirect", "ssl-redirect"]
       } else {
         ["app-root"]

@@ -79,7 +79,7 @@ extension Investigation {
     if let object = record as? CustomObject { return object.gatewayReason(world.api) }
     guard let ingress = record as? Object<Ingress> else { return nil }
     return world.isGKE && GKEIngressController.selects(ingress)
-      ? nil : world.ingressStore.neglect(of: ingress)
+      ? nil : world.ingressStore.unservedReason(of: ingress)
   }
 
   /// Explains why a rule's backend Service cannot serve requests; nil if it can.

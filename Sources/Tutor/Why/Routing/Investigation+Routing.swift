@@ -63,7 +63,7 @@ extension Investigation {
   }
 
   /// Why the NetworkPolicies that exist did not block a connection that reached a pod.
-  func admissionReasons(of request: SentRequest) -> [Reason] {
+  func policyAllowReasons(of request: SentRequest) -> [Reason] {
     let policies: [Object<NetworkPolicy>] = all(NetworkPolicy.self)
     guard !policies.isEmpty, let hop = request.hops.last, let (place, port) = hop.server,
       let peer = hop.peer, let pod = world.container(at: place)?.pod, hop.pod?.uid != pod.uid,
@@ -132,7 +132,7 @@ extension Investigation {
     let title = policy.title
     let names = pods.map(\.name).brief
     let types = policy.spec.policyTypes
-    guard let pod = pods.first(where: { $0.isReady && !world.isPoliced($0) }) else {
+    guard let pod = pods.first(where: { $0.isReady && !world.enforcesPolicies($0) }) else {
       return Reason(
         .init(policy), .applies(.field("spec.policyTypes")),
         Text(

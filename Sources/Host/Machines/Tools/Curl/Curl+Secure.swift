@@ -11,15 +11,16 @@ extension Curl {
   ) throws(Interruption) {
     let protocols = options.speaksHTTP2 ? ["h2", "http/1.1"] : ["http/1.1"]
     let hello = ClientHello(
-      to: parts.host, protocols: protocols, version: options.newest, seed: try host.secretSeed())
-    note("ALPN: offers " + protocols.joined(separator: ","), &host)
-    note("\(hello.version.name) (OUT), TLS handshake, Client hello (1):", &host)
+      to: parts.host, protocols: protocols, version: options.maxTLSVersion,
+      seed: try host.secretSeed())
+    logVerbose("ALPN: offers " + protocols.joined(separator: ","), &host)
+    logVerbose("\(hello.version.name) (OUT), TLS handshake, Client hello (1):", &host)
     if !options.isInsecure {
-      note(" CAfile: \(options.trustedFile ?? "/etc/ssl/certs/ca-certificates.crt")", &host)
-      note(" CApath: /etc/ssl/certs", &host)
+      logVerbose(" CAfile: \(options.trustedFile ?? "/etc/ssl/certs/ca-certificates.crt")", &host)
+      logVerbose(" CApath: /etc/ssl/certs", &host)
     }
-    let timeout = options.connectLimit ?? options.limit ?? 300_000_000
-    switch try channel.greet(hello, timeout: timeout, &host) {
+    let timeout = options.connectTimeout ?? options.maxTime ?? 300_000_000
+    switch try channel.startHandshake(hello, timeout: timeout, &host) {
     case .failure(let failure): throw try handshakeError(failure, hello, channel, parts, &host)
     case .success(let flight):
       // With `-k` and without `-v` the certificate need not be verified.
@@ -35,13 +36,13 @@ extension Curl {
       if let problem, isRefused {
         let version = flight.session.version.name
         let name = SecureAlert.name(problem.alert)
-        note("\(version) (OUT), TLS alert, \(name) (\(512 + Int(problem.alert))):", &host)
+        logVerbose("\(version) (OUT), TLS alert, \(name) (\(512 + Int(problem.alert))):", &host)
         _ = try host.send(channel.socket, SecureAlert.record(problem.alert))
         host.stages.failure = .certificate(
           owner: problem.certificate.subject.shortText, problem: problem.text)
         throw try certificateError("SSL certificate problem: \(problem.text)", channel, &host)
       }
-      try channel.accept(flight, presenting: options.certificate, &host)
+      try channel.finishHandshake(flight, presenting: options.certificate, &host)
       logHandshakeEnd(flight, &host)
       try checkHostName(flight, problem, &channel, parts, &host)
     }
@@ -58,7 +59,8 @@ extension Curl {
     ]
     for message in flight.messages {
       let version = message == 2 ? hello.version : flight.session.version
-      note("\(version.name) (IN), TLS handshake, \(names[message] ?? "") (\(message)):", &host)
+      logVerbose(
+        "\(version.name) (IN), TLS handshake, \(names[message] ?? "") (\(message)):", &host)
       if message == last { return }
     }
   }
@@ -67,14 +69,16 @@ extension Curl {
   private func logHandshakeEnd(_ flight: ServerFlight, _ host: inout HostSystem) {
     let version = flight.session.version
     if version == .tls12 {
-      note("\(version.name) (OUT), TLS handshake, Client key exchange (16):", &host)
+      logVerbose("\(version.name) (OUT), TLS handshake, Client key exchange (16):", &host)
     }
-    note("\(version.name) (OUT), TLS change cipher, Change cipher spec (1):", &host)
-    note("\(version.name) (OUT), TLS handshake, Finished (20):", &host)
-    if version == .tls12 { note("\(version.name) (IN), TLS handshake, Finished (20):", &host) }
-    note("SSL connection using \(version.name) / \(version.cipher)", &host)
+    logVerbose("\(version.name) (OUT), TLS change cipher, Change cipher spec (1):", &host)
+    logVerbose("\(version.name) (OUT), TLS handshake, Finished (20):", &host)
+    if version == .tls12 {
+      logVerbose("\(version.name) (IN), TLS handshake, Finished (20):", &host)
+    }
+    logVerbose("SSL connection using \(version.name) / \(version.cipher)", &host)
     let application = flight.session.application
-    note(
+    logVerbose(
       application.isEmpty
         ? "ALPN: server did not agree on a protocol. Uses default."
         : "ALPN: server accepted \(application)", &host)
@@ -86,18 +90,18 @@ extension Curl {
     _ host: inout HostSystem
   ) throws(Interruption) {
     guard let certificate = flight.certificates.first else { return }
-    note("Server certificate:", &host)
-    note(" subject: \(certificate.subject.shortText)", &host)
-    note(" start date: \(CertificateText.date(certificate.notBefore))", &host)
-    note(" expire date: \(CertificateText.date(certificate.notAfter))", &host)
+    logVerbose("Server certificate:", &host)
+    logVerbose(" subject: \(certificate.subject.shortText)", &host)
+    logVerbose(" start date: \(CertificateText.date(certificate.notBefore))", &host)
+    logVerbose(" expire date: \(CertificateText.date(certificate.notAfter))", &host)
     if !options.isInsecure {
       switch certificate.match(host: parts.host) {
       case .alternative(let name):
-        note(" subjectAltName: host \"\(parts.host)\" matched cert's \"\(name)\"", &host)
-      case .commonName(let name): note(" common name: \(name) (matched)", &host)
+        logVerbose(" subjectAltName: host \"\(parts.host)\" matched cert's \"\(name)\"", &host)
+      case .commonName(let name): logVerbose(" common name: \(name) (matched)", &host)
       case .none:
         let hasNames = !certificate.alternativeNames.isEmpty
-        if hasNames { note(" subjectAltName does not match \(parts.host)", &host) }
+        if hasNames { logVerbose(" subjectAltName does not match \(parts.host)", &host) }
         let text =
           hasNames
           ? "SSL: no alternative certificate subject name matches target host name '\(parts.host)'"
@@ -107,26 +111,26 @@ extension Curl {
         throw try certificateError(text, channel, &host)
       }
     }
-    note(" issuer: \(certificate.issuer.shortText)", &host)
-    note(
+    logVerbose(" issuer: \(certificate.issuer.shortText)", &host)
+    logVerbose(
       problem.map {
         " SSL certificate verify result: \($0.text) (\($0.code)), continuing anyway."
       } ?? " SSL certificate verify ok.", &host)
-    if flight.session.application != "h2" { note("using HTTP/1.1", &host) }
+    if flight.session.application != "h2" { logVerbose("using HTTP/1.1", &host) }
   }
 
   /// Closes the connection and returns exit 60, for a certificate that failed verification.
   private func certificateError(
     _ text: String, _ channel: Channel, _ host: inout HostSystem
   ) throws(Interruption) -> Interruption {
-    note(text, &host)
-    note("Closing connection 0", &host)
+    logVerbose(text, &host)
+    logVerbose("Closing connection 0", &host)
     var channel = channel
     if let version = channel.session?.version.name {
-      note("\(version) (OUT), TLS alert, close notify (256):", &host)
+      logVerbose("\(version) (OUT), TLS alert, close notify (256):", &host)
     }
     try channel.close(&host)
-    return complain(
+    return fail(
       &host, 60,
       """
       \(text)
@@ -147,7 +151,7 @@ extension Curl {
     switch failure {
     case .timeout:
       try host.close(channel.socket)
-      return complain(&host, 28, "SSL connection timeout")
+      return fail(&host, 28, "SSL connection timeout")
     case .network(let reason):
       text = "\(reason.text) in connection to \(parts.host):\(parts.port) "
     case .closed:
@@ -155,14 +159,14 @@ extension Curl {
         "OpenSSL SSL_connect: SSL_ERROR_SYSCALL in connection to \(parts.host):\(parts.port) "
     case .notSecure: text = Self.library + "error:0A00010B:SSL routines::wrong version number"
     case .alert(let number):
-      note(
+      logVerbose(
         "\(hello.version.name) (IN), TLS alert, \(SecureAlert.name(number)) (\(512 + Int(number))):",
         &host)
       text = Self.library + SecureAlert.error(number)
     }
-    note(text, &host)
-    note("Closing connection 0", &host)
+    logVerbose(text, &host)
+    logVerbose("Closing connection 0", &host)
     try host.close(channel.socket)
-    return complain(&host, 35, text)
+    return fail(&host, 35, text)
   }
 }

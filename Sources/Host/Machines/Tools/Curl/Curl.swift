@@ -48,7 +48,7 @@ struct Curl {
         NetworkToolLimitations.differences["curl URL[RANGE]", shownAs: "curl " + options.url])
     }
     for (name, port, address) in options.addresses {
-      note("Added \(name):\(port):\(address) to DNS cache", &host)
+      logVerbose("Added \(name):\(port):\(address) to DNS cache", &host)
     }
     var url = options.url
     var method = options.method
@@ -57,7 +57,9 @@ struct Curl {
       let answer = try fetch(parts, method, &host)
       try answer.requireSimulated(by: "curl", &host)
       lastAnswer = answer
-      guard options.follows, let location = answer.place, (300..<400).contains(answer.status) else {
+      guard options.followsRedirects, let location = answer.location,
+        (300..<400).contains(answer.status)
+      else {
         return try show(answer, &host)
       }
       if options.showsHead || options.onlyHead, options.output ?? "-" == "-" {
@@ -66,9 +68,9 @@ struct Curl {
       url = location.hasPrefix("/") ? parts.origin + location : location
       // Only 307 and 308 repeat the request with the same method.
       if method == "POST", answer.status < 304 { method = "GET" }
-      note("Issue another request to this URL: '\(url)'", &host)
+      logVerbose("Issue another request to this URL: '\(url)'", &host)
     }
-    throw complain(&host, 47, "Maximum (50) redirects followed")
+    throw fail(&host, 47, "Maximum (50) redirects followed")
   }
 
   /// Sends one request and receives its response.
@@ -85,7 +87,7 @@ struct Curl {
     if parts.scheme == "https" { try secure(&channel, parts, &host) }
     let request = request(parts, method, channel.session, &host)
     if let reason = try channel.send(request, &host) {
-      throw complain(&host, 55, "Send failure: \(reason.text)")
+      throw fail(&host, 55, "Send failure: \(reason.text)")
     }
     let answer: CurlAnswer = try answer(&channel, parts, &host)
     host.stages.status = answer.status
@@ -98,9 +100,9 @@ struct Curl {
     let preresolved = options.addresses.last {
       $0.name == parts.host.lowercased() && $0.port == parts.port
     }
-    if preresolved != nil { note("Hostname \(parts.host) was found in DNS cache", &host) }
+    if preresolved != nil { logVerbose("Hostname \(parts.host) was found in DNS cache", &host) }
     var found = preresolved?.address
-    let limit: Int64? = [options.connectLimit, options.limit].compactMap { $0 }.min()
+    let limit: Int64? = [options.connectTimeout, options.maxTime].compactMap { $0 }.min()
     let deadline: Int64? = limit.flatMap { $0 > 0 ? start.microseconds +| $0 : nil }
     variables = [("url_effective", parts.origin + parts.path)]
     host.stages = RequestStages(parts.host)
@@ -110,26 +112,26 @@ struct Curl {
       let now: Int64 = try host.now().microseconds
       if let deadline, now >= deadline {
         let elapsed: Int64 = (now - start.microseconds) / 1000
-        throw complain(&host, 28, "Resolving timed out after \(elapsed) milliseconds")
+        throw fail(&host, 28, "Resolving timed out after \(elapsed) milliseconds")
       }
-      throw complain(&host, 6, "Could not resolve host: \(parts.host)")
+      throw fail(&host, 6, "Could not resolve host: \(parts.host)")
     }
     let socket = try host.socket(.tcp)
     let begin = try host.now()
-    note("  Trying \(address):\(parts.port)...", &host)
+    logVerbose("  Trying \(address):\(parts.port)...", &host)
     let timeout = limit ?? 300_000_000
     if let reason = try host.connect(socket, address, parts.port, timeoutMicroseconds: timeout) {
       let elapsed = (try host.now().microseconds - begin.microseconds) / 1000
-      if reason == .timedOut, options.connectLimit != nil || options.limit != nil {
-        throw complain(&host, 28, "Connection timed out after \(elapsed) milliseconds")
+      if reason == .timedOut, options.connectTimeout != nil || options.maxTime != nil {
+        throw fail(&host, 28, "Connection timed out after \(elapsed) milliseconds")
       }
-      throw complain(
+      throw fail(
         &host, reason == .timedOut ? 28 : 7,
         "Failed to connect to \(parts.host) port \(parts.port) after \(elapsed) ms: \(reason == .timedOut ? "Connection timed out" : "Couldn't connect to server")"
       )
     }
     let connected = try host.now().microseconds
-    note("Connected to \(parts.host) (\(address)) port \(parts.port) (#0)", &host)
+    logVerbose("Connected to \(parts.host) (\(address)) port \(parts.port) (#0)", &host)
     variables = [
       ("remote_ip", "\(address)"), ("remote_port", "\(parts.port)"),
       ("url_effective", parts.origin + parts.path),
@@ -170,9 +172,9 @@ struct Curl {
       (":method", method), (":path", parts.path), (":scheme", parts.scheme), (":authority", name),
     ]
     let fields = head + HTTPHead(lines: lines).headers.lines.dropFirst().map { ($0.name, $0.value) }
-    note("using HTTP/2", &host)
-    for (name, value) in fields { note("h2h3 [\(name): \(value)]", &host) }
-    note("Using Stream ID: 1 (easy handle 0x55f7217a82b0)", &host)
+    logVerbose("using HTTP/2", &host)
+    for (name, value) in fields { logVerbose("h2h3 [\(name): \(value)]", &host) }
+    logVerbose("Using Stream ID: 1 (easy handle 0x55f7217a82b0)", &host)
     show(lines, &host)
     return HTTP2Message(fields, body: Array((body ?? "").utf8)).bytes
   }
@@ -184,12 +186,12 @@ struct Curl {
   // MARK: Messages
 
   /// Prints an informational line if `-v` is set.
-  func note(_ text: String, _ host: inout HostSystem) {
+  func logVerbose(_ text: String, _ host: inout HostSystem) {
     if options.isVerbose { host.printError("* \(text)") }
   }
 
   /// Prints an error unless `-s` hides it, and returns the exit to throw.
-  func complain(_ host: inout HostSystem, _ status: Int32, _ text: String) -> Interruption {
+  func fail(_ host: inout HostSystem, _ status: Int32, _ text: String) -> Interruption {
     if options.isSilent, !options.showsErrors { return .exited(status) }
     return host.fail("curl: (\(status)) \(text)", status: status)
   }

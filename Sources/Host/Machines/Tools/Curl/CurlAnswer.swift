@@ -14,7 +14,7 @@ struct CurlAnswer {
 
   var status: Int { head.status?.code ?? 0 }
   /// The target of a redirect.
-  var place: String? { head.headers["Location"] }
+  var location: String? { head.headers["Location"] }
 
   /// Exits if the URL is not simulated, so that the client saves nothing. The server has already
   /// reported the limitation.
@@ -69,21 +69,21 @@ extension Curl {
       if !isHTTP2 { stream(bytes, &streamed, &host) }
       if isOver {
         try channel.close(&host)
-        if bytes.isEmpty { throw complain(&host, 52, "Empty reply from server") }
-        throw complain(&host, 1, "Received HTTP/0.9 when not allowed")
+        if bytes.isEmpty { throw fail(&host, 52, "Empty reply from server") }
+        throw fail(&host, 1, "Received HTTP/0.9 when not allowed")
       }
       let elapsed = try host.now().microseconds - start.microseconds
       let received = try channel.receive(
-        timeoutMicroseconds: options.limit.map { $0 - elapsed }, &host)
+        timeoutMicroseconds: options.maxTime.map { $0 - elapsed }, &host)
       if case .bytes(let more) = received {
         bytes += more
         isOver = more.isEmpty
       } else if case .failure(let reason, _) = received {
-        throw complain(&host, 56, "Recv failure: \(reason.text)")
+        throw fail(&host, 56, "Recv failure: \(reason.text)")
       } else {
         let spent = (try host.now().microseconds - start.microseconds) / 1000
         try channel.close(&host)
-        throw complain(
+        throw fail(
           &host, 28,
           "Operation timed out after \(spent) milliseconds with \(streamed ?? bytes.count) bytes received"
         )
@@ -109,12 +109,12 @@ extension Curl {
   ) throws(Interruption) -> CurlAnswer {
     let (answer, isOver): (CurlAnswer, Bool) = try receive(&channel, &host)
     for _ in 0..<channel.tickets {
-      note("TLSv1.3 (IN), TLS handshake, Newsession Ticket (4):", &host)
+      logVerbose("TLSv1.3 (IN), TLS handshake, Newsession Ticket (4):", &host)
     }
-    if channel.tickets > 0 { note("old SSL session ID is stale, removing", &host) }
+    if channel.tickets > 0 { logVerbose("old SSL session ID is stale, removing", &host) }
     if options.isVerbose { for line in answer.head.lines + [""] { host.printError("< \(line)") } }
     let isKept = !isOver && answer.head.headers["connection"]?.lowercased() != "close"
-    note(
+    logVerbose(
       isKept ? "Connection #0 to host \(parts.host) left intact" : "Closing connection 0", &host)
     try channel.close(&host)
     return answer
@@ -123,7 +123,7 @@ extension Curl {
   /// Prints or saves a response according to the options, and returns the exit status.
   func show(_ answer: CurlAnswer, _ host: inout HostSystem) throws(Interruption) -> Int32 {
     if options.failsOnError, answer.status >= 400 {
-      throw complain(&host, 22, "The requested URL returned error: \(answer.status)")
+      throw fail(&host, 22, "The requested URL returned error: \(answer.status)")
     }
     // The headers go wherever the body goes.
     let head: String =
@@ -209,7 +209,7 @@ extension Curl {
     .replacing("%{time_total}", with: seconds)
     .replacing("%{content_type}", with: answer?.head.headers["content-type"] ?? "")
     .replacing("%{size_download}", with: "\(size)")
-    .replacing("%{redirect_url}", with: answer?.place ?? "").replacing("\\n", with: "\n")
+    .replacing("%{redirect_url}", with: answer?.location ?? "").replacing("\\n", with: "\n")
     .replacing("\\t", with: "\t")
   }
 }

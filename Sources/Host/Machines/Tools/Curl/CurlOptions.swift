@@ -15,7 +15,7 @@ struct CurlOptions {
   private(set) var keepsDots: Bool = false
   private(set) var isVerbose = false
   private(set) var failsOnError = false
-  private(set) var follows = false
+  private(set) var followsRedirects = false
   /// `-k`: skips certificate verification.
   private(set) var isInsecure = false
   /// The format of `--write-out`.
@@ -23,9 +23,9 @@ struct CurlOptions {
   private var outputs: ArraySlice<String> = []
   var output: String? { outputs.first }
   /// `--connect-timeout`, in microseconds.
-  private(set) var connectLimit: Int64?
+  private(set) var connectTimeout: Int64?
   /// `--max-time`, in microseconds.
-  private(set) var limit: Int64?
+  private(set) var maxTime: Int64?
   private var urls: ArraySlice<String> = []
   var url: String { urls.first ?? "" }
   /// `--resolve`: addresses to use instead of a DNS lookup.
@@ -34,7 +34,7 @@ struct CurlOptions {
   private(set) var trustedFile: String?
   /// The client certificate; the shell replaces the path of `--cert` with the file's text.
   private(set) var certificate: Certificate?
-  private(set) var newest = SecureVersion.tls13
+  private(set) var maxTLSVersion = SecureVersion.tls13
   private(set) var speaksHTTP2 = true
 
   /// The files of `-c` and `-D`.
@@ -49,11 +49,11 @@ struct CurlOptions {
     var remaining: [String] = []
     while let word = words.popFirst() {
       switch word {
-      case "--connect-timeout": connectLimit = words.popFirst().flatMap(parseSeconds)
+      case "--connect-timeout": connectTimeout = words.popFirst().flatMap(parseSeconds)
       case "--cacert": trustedFile = words.popFirst()
       case "-E", "--cert": certificate = Certificate.all(in: words.popFirst() ?? "")?.first
       case "--key": _ = words.popFirst()
-      case "--tls-max": if words.popFirst() == "1.2" { newest = .tls12 }
+      case "--tls-max": if words.popFirst() == "1.2" { maxTLSVersion = .tls12 }
       case "-#", "--no-progress-meter": continue
       case "--path-as-is": keepsDots = true
       case "--http1.1": speaksHTTP2 = false
@@ -88,7 +88,7 @@ struct CurlOptions {
     if let file = commandLine.all("d").first(where: { $0.hasPrefix("@") }),
       !host.arguments.contains("--data-raw")
     {
-      throw host.lacks("curl -d " + file, status: 2)
+      throw host.unsupported("curl -d " + file, status: 2)
     }
     if commandLine.has("O") { outputs += urls.map { String($0.split(separator: "/").last ?? "") } }
     if sendsQuery, let query = body {
@@ -116,7 +116,7 @@ struct CurlOptions {
     case "v": isVerbose = true
     case "f": failsOnError = true
     case "k": isInsecure = true
-    case "L": follows = true
+    case "L": followsRedirects = true
     case "X":
       method = value
       hasMethod = true
@@ -133,7 +133,7 @@ struct CurlOptions {
       if method == "GET", !hasMethod { method = "POST" }
     case "o": outputs.append(value)
     case "w": format = value
-    case "m": limit = parseSeconds(value)
+    case "m": maxTime = parseSeconds(value)
     default: break
     }
   }

@@ -41,7 +41,7 @@ extension HostSystem {
         case (nil, false): result += [option.names[0]] + (value.map { [$0] } ?? [])
         case (nil, true): continue
         case (_?, true): report(NetworkToolLimitations.skipped("\(tool) \(name)"))
-        case (_?, false): throw lacks("\(tool) \(name)", status: status)
+        case (_?, false): throw unsupported("\(tool) \(name)", status: status)
         }
       }
     }
@@ -59,18 +59,20 @@ extension HostSystem {
   }
 
   /// Reports a real feature that the tool lacks, and returns the exit to throw.
-  mutating func lacks(_ subject: String, inFull: String? = nil, status: Int32 = 1) -> Interruption {
-    lacks(NetworkToolLimitations.missing(subject, inFull: inFull), status: status)
+  mutating func unsupported(_ subject: String, inFull: String? = nil, status: Int32 = 1)
+    -> Interruption
+  {
+    unsupported(NetworkToolLimitations.missing(subject, inFull: inFull), status: status)
   }
 
   /// A note is shown only once, so the error also names its subject.
-  mutating func lacks(_ limitation: Limitation, status: Int32 = 1) -> Interruption {
+  mutating func unsupported(_ limitation: Limitation, status: Int32 = 1) -> Interruption {
     report(limitation)
     return fail("\(limitation.subject[.english]): not supported", status: status)
   }
 
   /// Exits with a note if a word is, or abbreviates, one of the real keywords that the tool lacks.
-  mutating func refuse(
+  mutating func exitIfUnsupported(
     _ word: String?, of command: String, isAbbreviated: Bool = false
   ) throws(Interruption) {
     guard let word, !word.isEmpty else { return }
@@ -78,6 +80,6 @@ extension HostSystem {
     guard let name = table.completions(of: word).first, isAbbreviated || name == word else {
       return
     }
-    throw lacks("\(command) \(word)", inFull: "\(command) \(name)")
+    throw unsupported("\(command) \(word)", inFull: "\(command) \(name)")
   }
 }

@@ -19,7 +19,7 @@ extension NginxExchange {
     let byPassword = passwordRefusal(files)
     if settings.first("satisfy") == "any", byAddress == nil || byPassword == nil { return nil }
     if byAddress != nil {
-      note("error", "access forbidden by rule")
+      logError("error", "access forbidden by rule")
     }
     if byAddress != nil || byPassword == 401 {
       refuse(by: byAddress ?? settings["auth_basic"].first)
@@ -58,7 +58,7 @@ extension NginxExchange {
     let path = NginxParser.path(
       text(settings.first("auth_basic_user_file") ?? ""), from: "/etc/nginx")
     guard let file = files.entry(at: path) else {
-      note("error", "open() \"\(path)\" failed (2: No such file or directory)")
+      logError("error", "open() \"\(path)\" failed (2: No such file or directory)")
       refuse(.missingFile(path: path))
       return 403
     }
@@ -66,10 +66,10 @@ extension NginxExchange {
       let fields = line.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
       guard fields.count >= 2, fields[0] == name else { continue }
       if Password.matches(String(parts[1]), fields[1]) { return nil }
-      note("error", "user \"\(name)\": password mismatch")
+      logError("error", "user \"\(name)\": password mismatch")
       return 401
     }
-    note("error", "user \"\(name)\" was not found in \"\(path)\"")
+    logError("error", "user \"\(name)\" was not found in \"\(path)\"")
     return 401
   }
 }

@@ -1,7 +1,7 @@
 // Error and redirect pages (`ngx_http_special_response.c`).
 extension NginxExchange {
   /// Follows a matching `error_page` directive, or else builds nginx's default page for a status.
-  mutating func special(_ status: Int) -> Verdict {
+  mutating func specialResponse(_ status: Int) -> Verdict {
     errorStatus = status
     ownStatus = ownStatus ?? status
     if [400, 413, 414, 494, 495, 496, 497, 500, 501].contains(status) { mustClose = true }

@@ -46,13 +46,13 @@ extension NginxExchange {
   /// The content phase: proxies the request, or serves a script, a status page or a file.
   mutating func content(_ files: ProgramFiles) -> Verdict {
     if let pass = settings["proxy_pass"].first?.arguments.first {
-      passer = settings["proxy_pass"].first
+      proxyPass = settings["proxy_pass"].first
       return forward(to: pass)
     }
     if let script = settings["js_content"].first?.arguments.first { return run(script, files) }
     for other in ["fastcgi_pass", "uwsgi_pass", "grpc_pass", "scgi_pass", "memcached_pass"] {
       guard let address = settings[other].first?.arguments.first else { continue }
-      note(
+      logError(
         "error",
         "connect() failed (111: Connection refused) while connecting to upstream, upstream: \"\(other.prefixed(upTo: "_"))://\(text(address))\""
       )
@@ -86,7 +86,7 @@ extension NginxExchange {
         return deny("\"\(folder + name)\" is forbidden", folder + name, files)
       }
       guard let parent = files.entry(at: bare), parent.isFolder else {
-        note("error", "\"\(folder + name)\" is not found (2: No such file or directory)")
+        logError("error", "\"\(folder + name)\" is not found (2: No such file or directory)")
         refuse(.missingFile(path: folder + name))
         return .status(404)
       }
@@ -97,7 +97,7 @@ extension NginxExchange {
       return .respond(listing(of: bare, files))
     }
     refuse(.missingFile(path: folder, index: names.first ?? "index.html"))
-    note("error", "directory index of \"\(folder)\" is forbidden")
+    logError("error", "directory index of \"\(folder)\" is forbidden")
     return .status(403)
   }
 
@@ -107,7 +107,7 @@ extension NginxExchange {
       if files.isDenied(fullPath) { return deny("open() \"\(fullPath)\" failed", fullPath, files) }
       refuse(.missingFile(path: fullPath))
       if settings.isOn("log_not_found", byDefault: true) {
-        note("error", "open() \"\(fullPath)\" failed (2: No such file or directory)")
+        logError("error", "open() \"\(fullPath)\" failed (2: No such file or directory)")
       }
       return .status(404)
     }
@@ -137,7 +137,7 @@ extension NginxExchange {
   private mutating func deny(_ attempt: String, _ file: String, _ files: ProgramFiles) -> Verdict {
     refuse(.unreadableFile(path: file, user: files.user.user))
     let text = attempt + " (13: Permission denied)"
-    note("error", text)
+    logError("error", text)
     return .status(403)
   }
 

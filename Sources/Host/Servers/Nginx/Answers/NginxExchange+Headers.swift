@@ -109,7 +109,7 @@ extension NginxExchange {
 
   private mutating func replace(_ answer: inout HTTPResponse, by status: Int) {
     hasErrorPage = true
-    if case .respond(let page) = special(status) { answer = page }
+    if case .respond(let page) = specialResponse(status) { answer = page }
   }
 
   /// The headers from the `add_header` and `expires` directives.

@@ -29,7 +29,7 @@ package enum NginxBackendAnswer: Hashable, Sendable {
 extension NginxExchange {
   mutating func forward(to pass: String) -> Verdict {
     guard let url = NginxURL(text(pass)) else {
-      note("error", "invalid URL prefix in \"\(text(pass))\"")
+      logError("error", "invalid URL prefix in \"\(text(pass))\"")
       return .status(500)
     }
     target = url
@@ -45,7 +45,7 @@ extension NginxExchange {
   /// Forwards to the next untried backend. `isFixed` is false if `proxy_pass` contains variables.
   private mutating func next(_ url: NginxURL, isFixed: Bool = true) -> Verdict {
     guard !candidates.isEmpty else {
-      if tried.isEmpty { note("error", "no live upstreams while connecting to upstream") }
+      if tried.isEmpty { logError("error", "no live upstreams while connecting to upstream") }
       return .status(502)
     }
     let address = candidates.removeFirst()
@@ -72,7 +72,7 @@ extension NginxExchange {
     guard configuration.servers.contains(where: { $0.listens.contains { $0.address == socket } }),
       case .answer(let response) = inner.begin(ProgramFiles())
     else {
-      note("crit", "connect() to \(socket) failed (2: No such file or directory)")
+      logError("crit", "connect() to \(socket) failed (2: No such file or directory)")
       return .status(502)
     }
     return received(response, url)
@@ -80,7 +80,7 @@ extension NginxExchange {
 
   private mutating func noConnection(_ upstreamField: String) -> Verdict {
     let text = "1024 worker_connections are not enough while connecting to upstream"
-    note("alert", text + "\u{0}" + upstreamField)
+    logError("alert", text + "\u{0}" + upstreamField)
     return .status(500)
   }
 
@@ -124,7 +124,7 @@ extension NginxExchange {
   }
 
   /// Handles a backend's response or failure, which may lead to the next backend.
-  mutating func take(_ answer: NginxBackendAnswer) -> Verdict {
+  mutating func handleBackendResult(_ answer: NginxBackendAnswer) -> Verdict {
     guard let url = target, let forwarded else { return .status(502) }
     let scheme = url.isSecure ? "https" : "http"
     let upstreamField =
@@ -147,11 +147,11 @@ extension NginxExchange {
         502
       )
     case .unknownHost:
-      note("error", "\(forwarded.host) could not be resolved (3: Host not found)")
+      logError("error", "\(forwarded.host) could not be resolved (3: Host not found)")
       return .status(502)
     case .noConnection: return noConnection(upstreamField)
     }
-    note("error", problem.text + "\u{0}" + upstreamField)
+    logError("error", problem.text + "\u{0}" + upstreamField)
     if !candidates.isEmpty { return next(url) }
     return .status(problem.status)
   }

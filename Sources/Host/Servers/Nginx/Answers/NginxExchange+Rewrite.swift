@@ -78,7 +78,7 @@ extension NginxExchange {
     guard let pattern = arguments.first, let regex = try? Regex(pattern, .perl),
       let found = regex.captures(in: path)
     else { return nil }
-    keep(found, regex.names)
+    storeCaptures(found, regex.names)
     var replacement = arguments[1]
     let keepsQuery = !replacement.hasSuffix("?")
     if !keepsQuery { replacement.removeLast() }
@@ -104,7 +104,7 @@ extension NginxExchange {
     isInternal = true
     rewriter = step
     guard !path.isEmpty else {
-      note("error", "the rewritten URI has a zero length")
+      logError("error", "the rewritten URI has a zero length")
       return .verdict(.status(500))
     }
     hasChanged = true
@@ -146,7 +146,7 @@ extension NginxExchange {
         return false
       }
       let found = regex.captures(in: left)
-      if let found { keep(found, regex.names) }
+      if let found { storeCaptures(found, regex.names) }
       return (found != nil) != sign.hasPrefix("!")
     }
   }

@@ -9,7 +9,7 @@ extension NginxExchange {
     let isTLSPort = server?.listens.contains { $0.isSecure && $0.port == connection.port } ?? false
     if isTLSPort, !connection.isSecure { return .status(497) }
     if request.version == "HTTP/1.1", request.headers["Host"] == nil {
-      note(
+      logError(
         "info",
         "client sent HTTP/1.1 request without \"Host\" header while reading client request headers")
       return .status(400)
@@ -37,12 +37,12 @@ extension NginxExchange {
     settings = chosen.settings
     isServerNamed = match != nil
     if let expression = chosen.names.first(where: { $0.text == match?.name })?.expression {
-      keep(expression.captures(in: host) ?? [], expression.names)
+      storeCaptures(expression.captures(in: host) ?? [], expression.names)
     }
   }
 
   /// Stores a regular expression's capture groups for `$1` and for named variables.
-  mutating func keep(_ found: [String], _ names: [(name: String, group: Int)]) {
+  mutating func storeCaptures(_ found: [String], _ names: [(name: String, group: Int)]) {
     captures = found
     for (name, group) in names where found.indices.contains(group) {
       variables[name] = found[group]
@@ -72,7 +72,7 @@ extension NginxExchange {
     if let limit = Self.size(settings.first("client_max_body_size") ?? "1m"), limit > 0,
       request.body.count > limit
     {
-      note("error", "client intended to send too large body: \(request.body.count) bytes")
+      logError("error", "client intended to send too large body: \(request.body.count) bytes")
       refuse(by: settings["client_max_body_size"].first)
       return .status(413)
     }
@@ -94,7 +94,7 @@ extension NginxExchange {
     for location in locations {
       switch location.kind {
       case .exact: if location.name == path { return location }
-      case .prefix, .firm:
+      case .prefix, .priorityPrefix:
         if path.hasPrefix(location.name),
           location.name.utf8.count >= (longest?.name.utf8.count ?? 0)
         {
@@ -105,7 +105,7 @@ extension NginxExchange {
     }
     var skipsExpressions = false
     if let longest {
-      if case .firm = longest.kind { skipsExpressions = true }
+      if case .priorityPrefix = longest.kind { skipsExpressions = true }
       if let inner = find(in: longest.children) {
         if case .expression = inner.kind { return inner }
         if skipsExpressions { return inner }
@@ -120,7 +120,7 @@ extension NginxExchange {
     for location in locations {
       guard case .expression(let regex) = location.kind, let found = regex.captures(in: path)
       else { continue }
-      keep(found, regex.names)
+      storeCaptures(found, regex.names)
       return find(in: location.children) ?? location
     }
     return nil

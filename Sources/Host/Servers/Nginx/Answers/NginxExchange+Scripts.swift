@@ -8,7 +8,7 @@ import Tree
 extension NginxExchange {
   mutating func run(_ script: String, _ files: ProgramFiles) -> Verdict {
     guard script == "httpmatches.redirect" else {
-      note("error", "js: the model has no script \"\(script)\"")
+      logError("error", "js: the model has no script \"\(script)\"")
       return .status(500)
     }
     // The rules come from `js_preload_object matches from /etc/nginx/conf.d/matches.json;`.
@@ -16,7 +16,7 @@ extension NginxExchange {
     guard let path = lists?.arguments.last, let text = files.entry(at: path)?.text,
       let rules = (try? Value(json: text))?[value("match_key")]?.array
     else {
-      note(
+      logError(
         "error",
         "js: cannot redirect the request; the key \(value("match_key")) is not defined on the matches object"
       )

@@ -61,7 +61,7 @@ package struct NginxExchange: Sendable {
   /// False if the server answers only because it is the default.
   var isServerNamed: Bool = false
   /// The directives that last changed the path, passed the request on, and mapped it to a file.
-  var rewriter: NginxDirective?, passer: NginxDirective?
+  var rewriter: NginxDirective?, proxyPass: NginxDirective?
   private(set) var root: NginxDirective?
   /// Messages for the error log. A NUL in `text` separates the message from its `upstream:` field.
   var errors: [(level: String, text: String)] = []
@@ -111,14 +111,14 @@ package struct NginxExchange: Sendable {
 
   /// Continues with the result of a proxied request.
   package mutating func resume(_ answer: NginxBackendAnswer, _ files: ProgramFiles) -> Step {
-    run(take(answer), files)
+    run(handleBackendResult(answer), files)
   }
 
   private mutating func run(_ first: Verdict, _ files: ProgramFiles) -> Step {
     var verdict = first
     while true {
       switch verdict {
-      case .start: verdict = passServer(files)
+      case .start: verdict = runServerPhases(files)
       case .search: verdict = findLocation()
       case .enter: verdict = runLocationPhases(files)
       case .redirect(let newPath, let newQuery):
@@ -129,17 +129,17 @@ package struct NginxExchange: Sendable {
         path = newPath
         query = newQuery
         isInternal = true
-        verdict = passServer(files)
+        verdict = runServerPhases(files)
       case .named(let name):
         isInternal = true
         guard let found = server?.locations.first(where: { $0.name == name }) else {
-          note("error", "could not find named location \"\(name)\"")
+          logError("error", "could not find named location \"\(name)\"")
           verdict = .status(500)
           continue
         }
         enter(found)
         verdict = .enter
-      case .status(let status): verdict = special(status)
+      case .status(let status): verdict = specialResponse(status)
       case .respond(let answer):
         let finished = filtered(answer, files)
         response = finished
@@ -153,8 +153,8 @@ package struct NginxExchange: Sendable {
   mutating func spendChange(_ purpose: String) -> Bool {
     changesLeft -= 1
     if changesLeft >= 0 { return true }
-    note("error", "rewrite or internal redirection cycle while \(purpose)")
-    if let rewriter { refuse(.redirectCycle(rewriter.place, path: path)) }
+    logError("error", "rewrite or internal redirection cycle while \(purpose)")
+    if let rewriter { refuse(.redirectCycle(rewriter.source, path: path)) }
     hasErrorPage = true
     return false
   }
@@ -170,10 +170,10 @@ package struct NginxExchange: Sendable {
   }
 
   mutating func refuse(by directive: NginxDirective?) {
-    if let directive { refuse(.directive(directive.place)) }
+    if let directive { refuse(.directive(directive.source)) }
   }
 
-  mutating func note(_ level: String, _ text: String) { errors.append((level, text)) }
+  mutating func logError(_ level: String, _ text: String) { errors.append((level, text)) }
 
   mutating func enter(_ found: NginxLocation) {
     location = found
@@ -194,7 +194,7 @@ package struct NginxExchange: Sendable {
   }
 
   /// Runs the server block's rewrite phase, before a location is selected.
-  mutating func passServer(_ files: ProgramFiles) -> Verdict {
+  mutating func runServerPhases(_ files: ProgramFiles) -> Verdict {
     settings = server?.settings ?? configuration.settings
     location = nil
     if let server, let verdict = rewrite(server.steps, inLocation: false, files) {

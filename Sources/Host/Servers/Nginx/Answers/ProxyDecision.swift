@@ -25,9 +25,9 @@ package final class ProxyDecision: Sendable {
   package var redirection: String? { run.response?.headers["Location"] }
   /// The last message in the error log.
   package var error: String? { run.errors.last?.text.prefixed(upTo: "\u{0}") }
-  package var pass: ConfigurationLine? { run.passer?.place }
-  package var rewrite: ConfigurationLine? { run.rewriter?.place }
-  package var root: ConfigurationLine? { run.root?.place }
+  package var pass: ConfigurationLine? { run.proxyPass?.source }
+  package var rewrite: ConfigurationLine? { run.rewriter?.source }
+  package var root: ConfigurationLine? { run.root?.source }
   /// The number of groups in the last regular expression that matched.
   package var groupCount: Int { max(0, run.captures.count - 1) }
 
@@ -54,7 +54,7 @@ package final class ProxyDecision: Sendable {
   package var match: Match? {
     switch run.location?.kind {
     case .exact?: .exact
-    case .prefix?, .firm?: .prefix
+    case .prefix?, .priorityPrefix?: .prefix
     case .expression?: .expression
     case .named?, nil: nil
     }
@@ -64,7 +64,7 @@ package final class ProxyDecision: Sendable {
     (run.server?.locations ?? []).filter {
       guard $0.text != run.location?.text else { return false }
       return switch $0.kind {
-      case .prefix, .firm: path.hasPrefix($0.name)
+      case .prefix, .priorityPrefix: path.hasPrefix($0.name)
       case .expression(let regex): regex.captures(in: path) != nil
       case .exact, .named: false
       }

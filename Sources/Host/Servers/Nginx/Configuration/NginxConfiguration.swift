@@ -56,10 +56,10 @@ package struct NginxConfiguration: Sendable {
       servers.append(try NginxServer(directive, in: settings))
     }
     warnings = try Self.conflicts(among: servers)
-    try NginxReview.review(http, formats, maps, files)
+    try NginxValidator.validate(http, formats, maps, files)
     for index in servers.indices { try servers[index].loadIdentity(files) }
     self.servers = servers
-    hosts = try NginxReview.hosts(http, upstreams)
+    hosts = try NginxValidator.hosts(http, upstreams)
   }
 
   static let combined =
@@ -68,7 +68,7 @@ package struct NginxConfiguration: Sendable {
   /// The addresses to listen on, each once, in the order of the configuration.
   package var listens: [NginxListen] {
     servers.flatMap(\.listens).reduce(into: []) { result, listen in
-      if !result.contains(where: { $0.place == listen.place }) { result.append(listen) }
+      if !result.contains(where: { $0.endpoint == listen.endpoint }) { result.append(listen) }
     }
   }
 
@@ -81,20 +81,20 @@ package struct NginxConfiguration: Sendable {
     var names: Set<String> = []
     for server in servers {
       for listen in server.listens {
-        if listen.isDefault, !defaults.insert(listen.place).inserted {
+        if listen.isDefault, !defaults.insert(listen.endpoint).inserted {
           throw NginxProblem(
-            "a duplicate default server for \(listen.place)", in: listen.file, line: listen.line)
+            "a duplicate default server for \(listen.endpoint)", in: listen.file, line: listen.line)
         }
         // Names are validated only if several servers share the address.
-        let others = servers.count { $0.listens.contains { $0.place == listen.place } }
+        let others = servers.count { $0.listens.contains { $0.endpoint == listen.endpoint } }
         if others > 1, let bad = server.names.first(where: { !$0.isValid }) {
           throw NginxProblem(
-            "invalid server name or wildcard \"\(bad.text)\" on \(listen.place)")
+            "invalid server name or wildcard \"\(bad.text)\" on \(listen.endpoint)")
         }
-        for name in server.names where !names.insert("\(listen.place) \(name.text)").inserted {
+        for name in server.names where !names.insert("\(listen.endpoint) \(name.text)").inserted {
           warnings.append(
             NginxProblem(
-              "conflicting server name \"\(name.text)\" on \(listen.place), ignored",
+              "conflicting server name \"\(name.text)\" on \(listen.endpoint), ignored",
               isWarning: true))
         }
       }

@@ -6,7 +6,7 @@ package struct NginxDirective: Sendable {
   package let line: Int
   package internal(set) var block: [NginxDirective] = []
 
-  var place: ConfigurationLine {
+  var source: ConfigurationLine {
     ConfigurationLine(name: name, arguments: arguments, file: file, line: line)
   }
 

@@ -11,7 +11,7 @@ package struct NginxListen: Hashable, Sendable {
   private(set) var file = ""
   private(set) var line = 0
 
-  package var place: String { address.hasPrefix("unix:") ? address : "\(address):\(port)" }
+  package var endpoint: String { address.hasPrefix("unix:") ? address : "\(address):\(port)" }
 
   init() {}
 

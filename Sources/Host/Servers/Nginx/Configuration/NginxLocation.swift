@@ -40,7 +40,7 @@ package struct NginxLocation: Sendable {
   enum Kind: Sendable {
     case exact, prefix
     /// `^~`: a prefix that takes precedence over regular expressions.
-    case firm
+    case priorityPrefix
     case expression(Regex)
     case named
   }
@@ -73,7 +73,7 @@ package struct NginxLocation: Sendable {
     name = arguments.last ?? ""
     switch arguments.count == 2 ? arguments[0] : "" {
     case "=": kind = .exact
-    case "^~": kind = .firm
+    case "^~": kind = .priorityPrefix
     case "~", "~*":
       do throws(Expression.Failure) {
         kind = .expression(try Regex(name, .perl, foldsCase: arguments[0] == "~*"))
@@ -131,7 +131,8 @@ package struct NginxLocation: Sendable {
   func redirects(from path: String) -> Bool {
     guard name.hasSuffix("/"), name.dropLast() == path else { return false }
     switch kind {
-    case .prefix, .firm: return !settings["proxy_pass"].isEmpty || !settings["fastcgi_pass"].isEmpty
+    case .prefix, .priorityPrefix:
+      return !settings["proxy_pass"].isEmpty || !settings["fastcgi_pass"].isEmpty
     default: return false
     }
   }
@@ -144,7 +145,9 @@ package struct NginxLocation: Sendable {
     guard name == other.name else { return false }
     switch (kind, other.kind) {
     case (.exact, .exact), (.named, .named): return true
-    case (.prefix, .prefix), (.firm, .firm), (.prefix, .firm), (.firm, .prefix): return true
+    case (.prefix, .prefix), (.priorityPrefix, .priorityPrefix), (.prefix, .priorityPrefix),
+      (.priorityPrefix, .prefix):
+      return true
     default: return false
     }
   }

@@ -57,8 +57,8 @@ package struct NginxServer: Sendable {
     var listens: [NginxListen] = []
     for item in directive.all("listen") {
       let listen = try NginxListen(item)
-      if listens.contains(where: { $0.place == listen.place }) {
-        throw item.problem("a duplicate listen \(listen.place)")
+      if listens.contains(where: { $0.endpoint == listen.endpoint }) {
+        throw item.problem("a duplicate listen \(listen.endpoint)")
       }
       listens.append(listen)
     }

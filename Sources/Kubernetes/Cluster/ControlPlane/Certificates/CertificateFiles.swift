@@ -43,7 +43,7 @@ struct CertificateFiles: FileLayer {
     let name = String(file.dropLast(4))
     switch file.suffix(4) {
     case ".crt": return certificates.certificate(name)?.pem
-    case ".pub": return certificates.key(name)?.open.pem
+    case ".pub": return certificates.key(name)?.publicKey.pem
     default: return certificates.key(name)?.traditionalPEM
     }
   }

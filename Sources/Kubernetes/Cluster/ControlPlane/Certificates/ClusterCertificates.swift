@@ -89,7 +89,7 @@ package struct ClusterCertificates: Hashable, Sendable {
     default:
       guard let key = key(name), let subject = subject(item) else { return nil }
       return authority.sign(
-        subject, key.open, purpose: item.purposes, hosts: hosts(item).joined(separator: ","),
+        subject, key.publicKey, purpose: item.purposes, hosts: hosts(item).joined(separator: ","),
         from: since, seconds: 31_536_000,
         serial: name == "apiserver" ? [0x4C] : serial)
     }
@@ -153,7 +153,7 @@ extension ClusterCertificates {
       let subject = try? DistinguishedName.parse("/CN=\(node)@\(since)").name
     else { return nil }
     return CertificateAuthority(name: issuer, key: key).sign(
-      subject, key.open, purpose: "serverAuth", hosts: "DNS:" + node, from: since,
+      subject, key.publicKey, purpose: "serverAuth", hosts: "DNS:" + node, from: since,
       seconds: 31_536_000, serial: [2])
   }
 
@@ -167,7 +167,7 @@ extension ClusterCertificates {
     guard let key = kubeletKey,
       let subject = try? DistinguishedName.parse("/O=system:nodes/CN=system:node:\(node)").name,
       let signed = CertificateAuthority.cluster?.sign(
-        subject, key.open, purpose: "clientAuth", hosts: "", from: Instant.epochUnixSeconds,
+        subject, key.publicKey, purpose: "clientAuth", hosts: "", from: Instant.epochUnixSeconds,
         seconds: 31_536_000,
         serial: SHA256.bytes(of: Array(node.utf8)).prefix(8).map { $0 & 0x7F })
     else { return "" }

@@ -25,7 +25,7 @@ extension System {
   /// The hash of the cluster CA's public key (`--discovery-token-ca-cert-hash`).
   package var authorityFingerprint: String? {
     CertificateAuthority.cluster.map { authority in
-      SHA256.bytes(of: authority.key.open.encoded).map { hexadecimal(UInt64($0), digits: 2) }
+      SHA256.bytes(of: authority.key.publicKey.encoded).map { hexadecimal(UInt64($0), digits: 2) }
         .joined()
     }
   }

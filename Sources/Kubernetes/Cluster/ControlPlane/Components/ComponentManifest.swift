@@ -30,7 +30,7 @@ struct ComponentManifest {
     }
     api.services.nodePorts =
       bounds.count == 2 && bounds[0] <= bounds[1]
-      ? Int32(bounds[0])...Int32(bounds[1]) : ServiceAllocator.usualNodePorts
+      ? Int32(bounds[0])...Int32(bounds[1]) : ServiceAllocator.defaultNodePorts
   }
 
   /// The controllers that `--controllers` disables, as in `*,-deployment`. Without `*`, only the

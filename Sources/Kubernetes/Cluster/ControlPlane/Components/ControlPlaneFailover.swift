@@ -4,13 +4,13 @@ import Simulation
 /// load balancer sends requests to it, or the Lease of the failed instance expires.
 enum ControlPlaneFailover {
   /// Fails over to a standby wherever the active instance cannot work.
-  static func chooseWorkers(cause: EventID?, _ env: inout some ControlPlaneEnvironment) {
+  static func chooseActiveInstances(cause: EventID?, _ env: inout some ControlPlaneEnvironment) {
     let server: String? = env.controlPlane?.node
-    for component in ControlPlane.singletons { chooseWorker(component, cause: cause, &env) }
+    for component in ControlPlane.singletons { chooseActiveInstance(component, cause: cause, &env) }
     if env.controlPlane?.node != server, !env.faults.cutOff.isEmpty { env.updateReach() }
   }
 
-  private static func chooseWorker(
+  private static func chooseActiveInstance(
     _ component: Component, cause: EventID?, _ env: inout some ControlPlaneEnvironment
   ) {
     guard let plane = env.controlPlane,
@@ -54,6 +54,6 @@ enum ControlPlaneFailover {
         env.setMember(member, up: !isCut, cause: nil)
       }
     }
-    chooseWorkers(cause: nil, &env)
+    chooseActiveInstances(cause: nil, &env)
   }
 }

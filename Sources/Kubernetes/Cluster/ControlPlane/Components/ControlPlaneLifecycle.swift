@@ -29,7 +29,7 @@ enum ControlPlaneLifecycle {
       // Its manifest was moved away, so the kubelet has stopped it gracefully.
       if part.file != nil { env.giveUpLease(of: part.component) }
       env.set(part.component, down: !isRunning, cause: cause)
-      if plane.nodes.count > 1 { ControlPlaneFailover.chooseWorkers(cause: cause, &env) }
+      if plane.nodes.count > 1 { ControlPlaneFailover.chooseActiveInstances(cause: cause, &env) }
     }
   }
 
@@ -41,7 +41,7 @@ enum ControlPlaneLifecycle {
       env.controlPlane?.waiting.removeAll { $0 == plane.place(of: plane.parts[index]) }
       env.set(plane.parts[index].component, down: true, cause: cause)
     }
-    if plane.nodes.count > 1 { ControlPlaneFailover.chooseWorkers(cause: cause, &env) }
+    if plane.nodes.count > 1 { ControlPlaneFailover.chooseActiveInstances(cause: cause, &env) }
   }
 
   /// Records that an API server could not reach etcd. If the local etcd is not serving yet, the

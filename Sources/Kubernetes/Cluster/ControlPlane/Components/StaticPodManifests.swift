@@ -132,13 +132,13 @@ enum StaticPodManifests {
           pods.append(pod)
           continue
         }
-        env.unitLog.say(
+        env.unitLog.appendLine(
           "\"Could not process manifest file\" err=\"static pods may not reference \(resource)\" path=\(goQuoted(path))",
           unit: "kubelet", host: node, at: env.now)
       } catch {
         guard path == changed else { continue }
         let reason = "\(path): couldn't parse as pod(\(error.text)), please check config file"
-        env.unitLog.say(
+        env.unitLog.appendLine(
           "\"Could not process manifest file\" err=\(goQuoted(reason)) path=\(goQuoted(path))",
           unit: "kubelet", host: node, at: env.now)
       }
@@ -158,7 +158,7 @@ enum StaticPodManifests {
       }
     }
     if let plane = env.controlPlane, plane.nodes.count > 1 {
-      ControlPlaneFailover.chooseWorkers(cause: cause, &env)
+      ControlPlaneFailover.chooseActiveInstances(cause: cause, &env)
     }
     env.schedule(
       .wake(.kubelet(node), .manifests), afterMicroseconds: 0, cause: cause, background: false)

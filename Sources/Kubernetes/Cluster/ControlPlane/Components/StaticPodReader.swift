@@ -89,7 +89,7 @@ struct StaticPodReader {
     var errors = FieldErrors()
     type.validate(record, &errors)
     guard errors.isEmpty, let pod = type.preparedForCreate(record) as? Object<Pod> else {
-      let complaints = errors.complaints.map(\.message).joined(separator: ", ")
+      let complaints = errors.entries.map(\.message).joined(separator: ", ")
       throw ManifestProblem(text: "invalid pod: [\(complaints)]")
     }
     return pod

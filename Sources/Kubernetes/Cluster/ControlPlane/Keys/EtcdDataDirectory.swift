@@ -60,7 +60,7 @@ enum EtcdDataDirectory {
     var toWrite = Dictionary(desired.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
     for key in current {
       if toWrite[key.key] == nil {
-        if let (kind, name) = env.keyspace.place(of: key.key),
+        if let (kind, name) = env.keyspace.objectKey(of: key.key),
           let record = env.api.store.get(kind, name)
         {
           env.api.services.release(record)

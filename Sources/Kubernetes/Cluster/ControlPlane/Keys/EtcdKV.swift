@@ -81,10 +81,10 @@ enum EtcdKV {
     _ key: String, _ value: String, since start: Int64? = nil, cause: EventID,
     _ env: inout some EtcdEnvironment
   ) {
-    guard let object = env.keyspace.place(of: key), let tree = try? Value(json: value),
+    guard let object = env.keyspace.objectKey(of: key), let tree = try? Value(json: value),
       let record = try? env.api.types[object.kind].decode(tree), record.key == object.key
     else {
-      if env.api.store.revision == start ?? env.api.store.revision { env.api.store.passRevision() }
+      if env.api.store.revision == start ?? env.api.store.revision { env.api.store.skipRevision() }
       env.etcd.set(key, value, revision: env.api.store.revision)
       return
     }
@@ -99,10 +99,10 @@ enum EtcdKV {
     env.etcd.attach(key, to: 0)
     let isFirst = env.api.store.revision == start ?? env.api.store.revision
     if env.etcd.remove(key, revision: env.api.store.revision + (isFirst ? 1 : 0)) {
-      if isFirst { env.api.store.passRevision() }
+      if isFirst { env.api.store.skipRevision() }
       return
     }
-    guard let object = env.keyspace.place(of: key) else { return }
+    guard let object = env.keyspace.objectKey(of: key) else { return }
     let before = env.api.store.history.endIndex
     _ = env.api.store.delete(object.kind, object.key, at: env.now, cause: cause)
     env.announce(since: before, cause: cause, background: false)

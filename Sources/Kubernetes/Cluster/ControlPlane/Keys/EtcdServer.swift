@@ -52,7 +52,7 @@ enum EtcdServer {
   static func reply(to query: StoreQuery, cause: EventID, _ env: inout some EtcdEnvironment)
     -> StoreReply
   {
-    guard canAnswer(query, env) else { return .silent }
+    guard canAnswer(query, env) else { return .timedOut }
     let revision = env.api.store.revision
     switch query {
     case .range(let range, _): return .keys(env.keyspace.storedKeys(in: range), revision: revision)
@@ -90,7 +90,7 @@ enum EtcdServer {
       env.snapshots.append(snapshot)
       return .snapshot(snapshot)
     case .snapshot(let hash): return .snapshot(env.snapshots.last { $0.hash == hash })
-    case .watch: return .silent
+    case .watch: return .timedOut
     }
   }
 

@@ -91,7 +91,7 @@ struct Keyspace {
   }
 
   /// The kind and name of the API object that an etcd key refers to; nil for any other key.
-  func place(of key: String) -> (kind: Int, key: ObjectKey)? {
+  func objectKey(of key: String) -> (kind: Int, key: ObjectKey)? {
     for (kind, type) in api.types.enumerated() {
       if let object = KeyPrefix(type).object(of: key) { return (kind, object) }
     }
@@ -100,7 +100,7 @@ struct Keyspace {
 
   /// True for the objects that an API server puts into an empty store.
   func isMadeByServer(_ stored: StoredKey) -> Bool {
-    guard let (kind, key) = place(of: stored.key) else { return false }
+    guard let (kind, key) = objectKey(of: stored.key) else { return false }
     if kind == Catalog.namespaces { return World.systemNamespaces.contains(key.name) }
     if kind == Catalog.index(of: PriorityClass.self) { return key.name.hasPrefix("system-") }
     return key == ObjectKey("default", "kubernetes")

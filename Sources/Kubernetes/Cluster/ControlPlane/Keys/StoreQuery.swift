@@ -55,7 +55,7 @@ package enum StoreReply: Sendable {
   case healthy
   case snapshot(StoreSnapshot?)
   /// The request timed out.
-  case silent
+  case timedOut
   case refused(String)
 
   static let compacted = refused("etcdserver: mvcc: required revision has been compacted")

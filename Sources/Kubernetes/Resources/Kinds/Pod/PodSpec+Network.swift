@@ -13,7 +13,7 @@ extension PodSpec {
   }
 
   /// Validates `dnsConfig`, which must have a name server if `dnsPolicy` is None.
-  func validateNames(at path: String, _ errors: inout FieldErrors) {
+  func validateDNSConfig(at path: String, _ errors: inout FieldErrors) {
     let servers = (rest["dnsConfig"]?["nameservers"]?.array ?? []).compactMap(\.string)
     if dnsPolicy == "None" {
       if rest["dnsConfig"] == nil {

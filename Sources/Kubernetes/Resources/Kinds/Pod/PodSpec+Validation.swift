@@ -22,7 +22,7 @@ extension PodSpec {
         "ShareProcessNamespace and HostPID cannot both be enabled")
     }
     validateEnumerations(at: path, &errors)
-    validateNames(at: path, &errors)
+    validateDNSConfig(at: path, &errors)
     validateNetwork(at: path, &errors)
     errors.checkLabels(nodeSelector, path + ".nodeSelector")
     for (index, toleration) in tolerations.enumerated() {

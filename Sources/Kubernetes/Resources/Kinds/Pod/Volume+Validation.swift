@@ -7,12 +7,12 @@ extension PodSpec {
     var valid: [Volume] = []
     for (index, volume) in volumes.enumerated() {
       let fieldPath = "\(path)[\(index)]"
-      let count = errors.complaints.count
+      let count = errors.entries.count
       volume.validate(at: fieldPath, &errors)
       if valid.contains(where: { $0.name == volume.name }) {
         errors.duplicate(fieldPath + ".name", quoted(volume.name))
       }
-      if errors.complaints.count == count { valid.append(volume) }
+      if errors.entries.count == count { valid.append(volume) }
     }
     return valid.count == volumes.count ? nil : valid
   }

@@ -13,7 +13,7 @@ public enum OlderVersion {
     "autoscaling", "v1", "HorizontalPodAutoscaler", plural: "horizontalpodautoscalers",
     short: ["hpa"], categories: ["all"], status: true)
   /// The v1 field that corresponds to the CPU metric in v2.
-  public static let share: String = "targetCPUUtilizationPercentage"
+  public static let cpuTargetField: String = "targetCPUUtilizationPercentage"
 
   public static func isOlder(_ tree: Value) -> Bool {
     structure(tree["apiVersion"]?.string ?? "", of: tree["kind"]?.string ?? "") != nil
@@ -29,11 +29,11 @@ public enum OlderVersion {
     var metrics: [Value] = (stored?["spec"]?["metrics"]?.array ?? []).filter {
       cpu($0, "target") == nil
     }
-    if let percent = spec[share], !percent.isNull {
+    if let percent = spec[cpuTargetField], !percent.isNull {
       let target: Value = ["type": "Utilization", "averageUtilization": percent]
       metrics.append(["type": "Resource", "resource": ["name": "cpu", "target": target]])
     }
-    spec[share] = nil
+    spec[cpuTargetField] = nil
     spec["metrics"] = metrics.isEmpty ? nil : .array(metrics)
     spec["behavior"] = stored?["spec"]?["behavior"]
     result["spec"] = spec
@@ -68,7 +68,7 @@ public enum OlderVersion {
       tree["metadata"] = newer["metadata"]
       let targets = newer["spec"]?["metrics"]?.array?.compactMap { cpu($0, "target") }
       let current = newer["status"]?["currentMetrics"]?.array?.compactMap { cpu($0, "current") }
-      tree.set("spec", share, to: targets?.first)
+      tree.set("spec", cpuTargetField, to: targets?.first)
       tree.set("status", "currentCPUUtilizationPercentage", to: current?.first)
       tree.set("status", "currentReplicas", to: newer["status"]?["currentReplicas"] ?? 0)
       return tree

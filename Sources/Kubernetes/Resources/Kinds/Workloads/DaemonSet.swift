@@ -76,7 +76,7 @@ public struct DaemonSet: SpecStatusKind {
   public func validateUpdate(
     from old: DaemonSet, _ metadata: Metadata, _ errors: inout FieldErrors
   ) {
-    WorkloadRules.keepSelector(spec.selector, old.spec.selector, &errors)
+    WorkloadRules.validateSelectorUpdate(spec.selector, old.spec.selector, &errors)
   }
 }
 

@@ -67,7 +67,7 @@ public struct Deployment: SpecStatusKind {
   public func validateUpdate(
     from old: Deployment, _ metadata: Metadata, _ errors: inout FieldErrors
   ) {
-    WorkloadRules.keepSelector(spec.selector, old.spec.selector, &errors)
+    WorkloadRules.validateSelectorUpdate(spec.selector, old.spec.selector, &errors)
   }
 }
 

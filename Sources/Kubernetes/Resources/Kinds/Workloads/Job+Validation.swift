@@ -87,7 +87,7 @@ extension Job {
       errors.invalid(
         "spec.completions", spec.completions.map { String($0) } ?? "null", "field is immutable")
     }
-    WorkloadRules.keepSelector(spec.selector, old.spec.selector, &errors)
+    WorkloadRules.validateSelectorUpdate(spec.selector, old.spec.selector, &errors)
     var allowed = spec.template
     if old.spec.suspend == true, old.status.startTime == nil {
       // The scheduling constraints of a suspended Job that has never started may change (KEP-2926).

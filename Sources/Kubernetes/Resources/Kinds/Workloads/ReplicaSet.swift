@@ -53,7 +53,7 @@ public struct ReplicaSet: SpecStatusKind {
   public func validateUpdate(
     from old: ReplicaSet, _ metadata: Metadata, _ errors: inout FieldErrors
   ) {
-    WorkloadRules.keepSelector(spec.selector, old.spec.selector, &errors)
+    WorkloadRules.validateSelectorUpdate(spec.selector, old.spec.selector, &errors)
   }
 }
 

@@ -68,7 +68,7 @@ public enum WorkloadRules {
   }
 
   /// Reports a change to the selector, which is immutable.
-  public static func keepSelector(
+  public static func validateSelectorUpdate(
     _ new: LabelSelector?, _ old: LabelSelector?, _ errors: inout FieldErrors
   ) {
     guard let new, new != old else { return }

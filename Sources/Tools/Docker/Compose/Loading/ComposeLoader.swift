@@ -259,7 +259,7 @@ struct ComposeLoader {
         // A copy in the simulated file system outlives this command, and a resumed session may need
         // its other variables. Read all of it, rather than only the statements that are used.
         let source: FileNode.Content =
-          system.known(path) == nil ? content : .text(FileNode(content).text ?? "")
+          system.simulatedFile(path) == nil ? content : .text(FileNode(content).text ?? "")
         try DotEnv.read(source, path: path, into: &variables, outer: shell, &system)
       case _ where envFiles.isEmpty: continue
       case .folder: throw .failure("\(path) is a directory")

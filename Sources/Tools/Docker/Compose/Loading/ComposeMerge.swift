@@ -123,7 +123,7 @@ enum ComposeMerge {
       return item["target"]?.scalarText ?? directory + (item["source"] ?? item).scalarText
     case ("env_file", _): return (item["path"] ?? item).scalarText
     case ("volumes", _), ("ports", _), ("expose", _): return item.scalarText
-    case (_, .string(let text)): return OrderFlags.pair(text).0
+    case (_, .string(let text)): return RunFlags.splitAssignment(text).0
     default:
       throw .failure("\(location): unexpected type \(item.int == nil ? item.goType : "int")")
     }

@@ -9,7 +9,7 @@ enum ComposeShortSyntax {
     value.object
       ?? Fields(
         value.asList.map(\.scalarText).map { text -> (String, Value) in
-          let (name, content) = OrderFlags.pair(text)
+          let (name, content) = RunFlags.splitAssignment(text)
           return (name, name == text ? .null : .string(content))
         })
   }

@@ -7,7 +7,7 @@ import Typography
 /// Formats `--help` pages as kubectl does, in 80 columns and in the learner's language.
 struct Help {
   let language: Language
-  var release: Release = .usual
+  var release: Release = .defaultRelease
 
   private static let width: Int = 80
 

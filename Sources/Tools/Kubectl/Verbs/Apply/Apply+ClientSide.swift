@@ -22,7 +22,7 @@ extension Apply {
     if let status = found.failure {
       guard status.code == 404 else {
         let action = "retrieving current configuration of:\n\(object.information)\nfrom server for:"
-        return .failed(Problem.status(status).when(action, object.source))
+        return .failed(Problem.status(status).addingSource(action, object.source))
       }
       return try create(modified, object, flags, &kubectl)
     }
@@ -40,7 +40,7 @@ extension Apply {
       .create, object.kind, object.namespace, "", modified.withoutNulls, flags)
     let response = try kubectl.request(apiRequest)
     if let status = response.failure {
-      return .failed(Problem.status(status).when("creating", object.source))
+      return .failed(Problem.status(status).addingSource("creating", object.source))
     }
     return .done(response.tree ?? modified, "created")
   }
@@ -58,7 +58,7 @@ extension Apply {
     do throws(ApplyPatchError) {
       change = try ApplyPatch(live, modified, kubectl.kinds()[object.kind])
     } catch {
-      return .failed(Problem.message(error.text).when("applying patch for", object.source))
+      return .failed(Problem.message(error.text).addingSource("applying patch for", object.source))
     }
     if change.isEmpty { return .done(live, "unchanged") }
     if live["metadata"]?["deletionTimestamp"] != nil {
@@ -75,7 +75,8 @@ extension Apply {
     }
     let action = "applying patch:\n\(change.tree.json())\nto:\n\(object.information)\nfor:"
     return .failed(
-      Problem.status(status).when("patching", object.source).when(action, object.source))
+      Problem.status(status).addingSource("patching", object.source).addingSource(
+        action, object.source))
   }
 
   /// `--force`: deletes the object and creates it anew.

@@ -59,7 +59,7 @@ struct SetLastApplied: Verb {
       let patch: Value = ["metadata": ["annotations": [LastApplied.annotation: .string(text)]]]
       if flags.dryRun != .client {
         let apiRequest = try kubectl.patch(object.target, patch, .merge, flags)
-        tree = try kubectl.demand(apiRequest).tree ?? live
+        tree = try kubectl.requireSuccess(apiRequest).tree ?? live
       }
       try kubectl.report(tree, "configured", flags)
     }

@@ -46,7 +46,7 @@ struct Pruning {
   ) throws(Halt) {
     var apiRequest = Request(.list, kind, namespace: namespace)
     apiRequest.labelSelector = flags.string("selector")
-    guard case .list(let list) = try kubectl.demand(apiRequest).body else { return }
+    guard case .list(let list) = try kubectl.requireSuccess(apiRequest).body else { return }
     for record in list.records {
       if record.metadata.annotations[LastApplied.annotation] == nil { continue }
       if keptUIDs.contains(record.uid) { continue }
@@ -57,7 +57,7 @@ struct Pruning {
         if flags.int("grace-period") >= 0 {
           deletion.gracePeriod = Int64(flags.int("grace-period"))
         }
-        _ = try kubectl.demand(deletion)
+        _ = try kubectl.requireSuccess(deletion)
       }
       try kubectl.report(record.tree, "pruned", flags)
     }

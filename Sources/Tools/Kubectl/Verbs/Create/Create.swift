@@ -42,7 +42,7 @@ struct Create: Verb {
         let response = try kubectl.request(
           try kubectl.write(.create, object.kind, object.namespace, "", tree, flags))
         if let status = response.failure {
-          return Problem.status(status).when("creating", object.source)
+          return Problem.status(status).addingSource("creating", object.source)
         }
         tree = response.tree ?? tree
       }

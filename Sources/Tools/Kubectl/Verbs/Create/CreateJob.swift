@@ -53,7 +53,7 @@ struct CreateJob: Generator {
     }
     let resource = kubectl.resource(kind)
     let get = Request(.get, kind, namespace: kubectl.namespace(for: resource), name: name)
-    guard let cronJob = try kubectl.demand(get).tree else { return empty }
+    guard let cronJob = try kubectl.requireSuccess(get).tree else { return empty }
     guard resource.groupResource == "cronjobs.batch" else {
       throw kubectl.fail("unknown object type *\(resource.version).\(resource.kind)")
     }

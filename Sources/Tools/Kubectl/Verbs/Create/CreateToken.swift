@@ -39,7 +39,7 @@ struct CreateToken: Verb {
     ])
     let response = try kubectl.request(apiRequest)
     if let status = response.failure {
-      throw kubectl.fail("failed to create token: \(status.words)")
+      throw kubectl.fail("failed to create token: \(status.errorText)")
     }
     let tree = response.tree ?? .null
     if flags.string("output").isEmpty, flags.string("template").isEmpty {

@@ -27,7 +27,7 @@ extension Generator {
   }
 
   func run(_ flags: ParsedFlags, _ kubectl: inout KubectlSession) throws(Halt) -> Int32 {
-    try demand(required, flags)
+    try requireFlags(required, flags)
     let names = flags.beforeDash
     guard names.count == 1 else {
       throw usageError("exactly one NAME is required, got \(names.count)")
@@ -47,7 +47,7 @@ extension Generator {
   }
 
   /// Fails with cobra's message if a required flag is missing.
-  func demand(_ required: [String], _ flags: ParsedFlags) throws(Halt) {
+  func requireFlags(_ required: [String], _ flags: ParsedFlags) throws(Halt) {
     let missing = required.filter { !flags.isSet($0) }
     if missing.isEmpty { return }
     let list = missing.map(goQuoted).joined(separator: ", ")
@@ -68,7 +68,7 @@ extension KubectlSession {
     let apiRequest = try write(.create, kind, namespace(for: resource(kind)), "", tree, flags)
     let response = try request(apiRequest)
     if let status = response.failure {
-      throw failure.map { fail("\($0) \(status.words)") } ?? fail(status)
+      throw failure.map { fail("\($0) \(status.errorText)") } ?? fail(status)
     }
     return response.tree ?? tree
   }

@@ -91,7 +91,7 @@ struct DebugOptions {
         "$setElementOrder/ephemeralContainers": .array(order), "ephemeralContainers": [container],
       ]
     ])
-    return (try kubectl.demand(apiRequest).tree ?? pod, name)
+    return (try kubectl.requireSuccess(apiRequest).tree ?? pod, name)
   }
 
   private func copy(
@@ -140,7 +140,8 @@ struct DebugOptions {
     }
     let created = try create(["spec": spec, "metadata": metadata], in: namespace, &kubectl)
     if flags.bool("replace") {
-      _ = try kubectl.demand(Request(.delete, Catalog.pods, namespace: namespace, name: pod.name))
+      _ = try kubectl.requireSuccess(
+        Request(.delete, Catalog.pods, namespace: namespace, name: pod.name))
     }
     return (created, index == nil ? "" : name)
   }
@@ -196,7 +197,7 @@ struct DebugOptions {
     tree["kind"] = "Pod"
     var apiRequest = Request(.create, Catalog.pods, namespace: namespace)
     apiRequest.body = .tree(tree)
-    return try kubectl.demand(apiRequest).tree ?? tree
+    return try kubectl.requireSuccess(apiRequest).tree ?? tree
   }
 
   private func container(named name: String) -> Value {

@@ -43,12 +43,12 @@ struct DebugVerb: Verb {
     }
     var targets: [Target] = []
     for name in debugOptions.names {
-      targets += try kubectl.named(
+      targets += try kubectl.namedTargets(
         kubectl.query(name.contains("/") ? [name] : ["pods", name], ParsedFlags([])))
     }
     if !flags.list("filename").isEmpty { targets += try kubectl.targets([], flags) }
     for target in targets {
-      let record = try kubectl.demand(target.request(.get)).record
+      let record = try kubectl.requireSuccess(target.request(.get)).record
       let created: (pod: Value, container: String)
       switch record {
       case is Object<Pod>: created = try debugOptions.debug(pod: record?.tree ?? .null, &kubectl)
@@ -93,7 +93,7 @@ struct DebugVerb: Verb {
         "warning: couldn't attach to pod/\(pod.name), falling back to streaming logs: \(problem)")
     }
     try LogReader(
-      sources: [LogSource(pod: current, container: container)], choice: LogChoice(follows: false)
+      sources: [LogSource(pod: current, container: container)], options: LogOptions(follows: false)
     ).run(&kubectl)
   }
 }

@@ -46,8 +46,8 @@ struct Drain: Verb {
     var list = Request(.list, Catalog.pods)
     list.fieldSelector = "spec.nodeName=" + node.name
     list.labelSelector = flags.string("pod-selector")
-    guard case .list(let found) = try kubectl.demand(list).body else { return [] }
-    let selection = DrainChoice(found.records, flags)
+    guard case .list(let found) = try kubectl.requireSuccess(list).body else { return [] }
+    let selection = DrainFilter(found.records, flags)
     if !selection.errors.isEmpty {
       let needed: String = ["--ignore-daemonsets", "--delete-emptydir-data", "--force"].filter(
         selection.neededFlags.contains
@@ -65,13 +65,14 @@ struct Drain: Verb {
     if !selection.warning.isEmpty { kubectl.warn("Warning: " + selection.warning) }
     let eviction = Eviction(flags, deadline: kubectl.deadline(flags.duration("timeout")))
     let problems = try eviction.run(selection.pods, &kubectl)
-    guard !problems.isEmpty, case .list(let remaining) = try kubectl.demand(list).body else {
+    guard !problems.isEmpty, case .list(let remaining) = try kubectl.requireSuccess(list).body
+    else {
       return problems
     }
     kubectl.warn(
       "There are pending pods in node \(goQuoted(node.name)) when an error occurred: \(Self.aggregate(problems))"
     )
-    for pod in DrainChoice(remaining.records, flags).pods { kubectl.warn("pod/" + pod.name) }
+    for pod in DrainFilter(remaining.records, flags).pods { kubectl.warn("pod/" + pod.name) }
     return problems
   }
 
@@ -81,7 +82,7 @@ struct Drain: Verb {
 }
 
 /// Selects the pods to evict from a node, following kubectl's `drain/filters.go`.
-struct DrainChoice {
+struct DrainFilter {
   private(set) var pods: [any Record] = []
   private(set) var errors: [String] = []
   private(set) var warning = ""
@@ -109,7 +110,7 @@ struct DrainChoice {
       }
     }
     for record in records {
-      switch DrainChoice.verdict(record, flags) {
+      switch DrainFilter.verdict(record, flags) {
       case .skip(let reason): if let reason { note(reason, record, &skipped) }
       case .refuse(let reason, let flag):
         neededFlags.insert(flag)

@@ -44,7 +44,7 @@ struct TaintVerb: Verb {
       tree.set("spec", "taints", to: taints.isEmpty ? nil : .array(taints))
       if dryRun != .client {
         let change = MergePatch.difference(from: live, to: tree)
-        tree = try kubectl.demand(kubectl.patch(target, change, .merge, flags)).tree ?? tree
+        tree = try kubectl.requireSuccess(kubectl.patch(target, change, .merge, flags)).tree ?? tree
       }
       try kubectl.printObject(
         tree, try kubectl.outputFormat(flags), flags, operation: operation)

@@ -33,7 +33,7 @@ struct RolloutRevisions {
       return
     }
     let list = Request(.list, kind, namespace: target.namespace)
-    guard case .list(let records) = try kubectl.demand(list).body else {
+    guard case .list(let records) = try kubectl.requireSuccess(list).body else {
       all = []
       return
     }

@@ -22,7 +22,7 @@ struct RolloutStatus: Verb {
       throw kubectl.fail("revision must be a positive integer: \(flags.int("revision"))")
     }
     let (targets, problems) = try kubectl.fetched(flags.positional, flags, listsAll: true)
-    if targets.isEmpty, problems.isEmpty { kubectl.warnOfNothing() }
+    if targets.isEmpty, problems.isEmpty { kubectl.warnNoResources() }
     let deadline = kubectl.deadline(flags.duration("timeout"))
     for target in targets {
       guard let viewer = RolloutProgress.viewer(target.resource) else {

@@ -25,7 +25,7 @@ struct RolloutSwitch: Verb {
       throw kubectl.fail("required resource not specified")
     }
     var (targets, problems) = try kubectl.fetched(flags.positional, flags, listsAll: true)
-    if targets.isEmpty, problems.isEmpty { kubectl.warnOfNothing() }
+    if targets.isEmpty, problems.isEmpty { kubectl.warnNoResources() }
     let now = Timestamp(seconds: kubectl.system.now().unixSeconds).text
     let isRestart = action == .restart
     problems += try kubectl.alter(

@@ -29,7 +29,7 @@ struct SetEnv: Verb {
       throw kubectl.fail("--list and --output may not be specified together")
     }
     let copied = try variables(flags, &kubectl) + piped(flags, kubectl)
-    var (targets, problems) = try kubectl.settable(arguments.objects, flags)
+    var (targets, problems) = try kubectl.setTargets(arguments.objects, flags)
     if flags.bool("list") {
       for target in targets {
         guard let tree = target.record?.tree ?? target.tree else { continue }
@@ -68,8 +68,8 @@ struct SetEnv: Verb {
     _ tree: Value, _ target: Target, _ arguments: PairArguments, _ copied: [Value],
     _ flags: ParsedFlags
   ) -> Alteration {
-    guard let spec = PodTemplatePlace.spec(target.resource) else {
-      return PodTemplatePlace.refusal(target, flags)
+    guard let spec = PodSpecLocation.spec(target.resource) else {
+      return PodSpecLocation.refusal(target, flags)
     }
     var clashes: [Problem] = []
     var desired = tree
@@ -117,7 +117,7 @@ struct SetEnv: Verb {
     default: throw kubectl.fail("unsupported resource specified in --from")
     }
     let get = Request(.get, kind, namespace: kubectl.namespace, name: parts[1])
-    let data = try kubectl.demand(get).tree?["data"]?.object ?? Fields()
+    let data = try kubectl.requireSuccess(get).tree?["data"]?.object ?? Fields()
     let requestedKeys = flags.list("keys")
     let keys = data.names.filter { requestedKeys.isEmpty || requestedKeys.contains($0) }
     var found: [Value] = []
@@ -134,7 +134,7 @@ struct SetEnv: Verb {
   }
 
   private func warn(_ target: Target, _ flags: ParsedFlags, _ kubectl: inout KubectlSession) {
-    guard let spec = PodTemplatePlace.spec(target.resource),
+    guard let spec = PodSpecLocation.spec(target.resource),
       let tree = target.record?.tree ?? target.tree
     else { return }
     let names = ["initContainers", "containers"].flatMap { tree[spec + [$0]]?.array ?? [] }
@@ -177,7 +177,8 @@ struct SetEnv: Verb {
       else { continue }
       let get = Request(
         .get, kind, namespace: target.namespace, name: keySelector["name"]?.string ?? "")
-      let data = try kubectl.demand(get).tree?["data"]?[keySelector["key"]?.string ?? ""]?.string
+      let data = try kubectl.requireSuccess(get).tree?["data"]?[keySelector["key"]?.string ?? ""]?
+        .string
       let plain =
         plural == "secrets"
         ? data.flatMap { Base64.decoded($0) }.map { String(decoding: $0, as: UTF8.self) } : data
@@ -191,7 +192,7 @@ struct SetEnv: Verb {
   )
     throws(Halt)
   {
-    guard let spec = PodTemplatePlace.spec(target.resource) else { return }
+    guard let spec = PodSpecLocation.spec(target.resource) else { return }
     for part in ["containers", "initContainers"] {
       for container in tree[spec + [part]]?.array ?? [] {
         let name = container["name"]?.string ?? ""

@@ -12,7 +12,7 @@ struct SetImage: Verb {
     if arguments.objects.isEmpty, !flags.hasFiles {
       throw kubectl.fail(TargetQuery.missing)
     }
-    var (targets, problems) = try kubectl.settable(arguments.objects, flags)
+    var (targets, problems) = try kubectl.setTargets(arguments.objects, flags)
     if arguments.assigned.isEmpty, let halt = Problem.halt(problems) { throw halt }
     if arguments.assigned.isEmpty { throw kubectl.fail("at least one image update is required") }
     if arguments.assigned.count > 1, arguments.assigned.contains(where: { $0.key == "*" }) {
@@ -24,8 +24,8 @@ struct SetImage: Verb {
       targets, flags, operation: "image updated",
       refusal: "failed to patch image update to pod template: "
     ) { tree, target in
-      guard let spec = PodTemplatePlace.spec(target.resource) else {
-        return PodTemplatePlace.refusal(target, flags)
+      guard let spec = PodSpecLocation.spec(target.resource) else {
+        return PodSpecLocation.refusal(target, flags)
       }
       var desired = tree
       var missing: [Problem] = []

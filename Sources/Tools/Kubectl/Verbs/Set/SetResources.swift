@@ -14,7 +14,7 @@ struct SetResources: Verb {
     if flags.positional.isEmpty, !flags.hasFiles {
       throw kubectl.fail(TargetQuery.missing)
     }
-    var (targets, problems) = try kubectl.settable(flags.positional, flags)
+    var (targets, problems) = try kubectl.setTargets(flags.positional, flags)
     if flags.string("limits").isEmpty, flags.string("requests").isEmpty {
       throw kubectl.fail(
         "you must specify an update to requests or limits (in the form of --requests/--limits)")
@@ -26,8 +26,8 @@ struct SetResources: Verb {
       targets, flags, operation: "resource requirements updated",
       refusal: "failed to patch resources update to pod template "
     ) { tree, target in
-      guard let spec = PodTemplatePlace.spec(target.resource) else {
-        return PodTemplatePlace.refusal(target, flags)
+      guard let spec = PodSpecLocation.spec(target.resource) else {
+        return PodSpecLocation.refusal(target, flags)
       }
       var desired = tree
       let count = desired.changeContainers(

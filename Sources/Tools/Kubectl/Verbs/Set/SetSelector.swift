@@ -29,7 +29,7 @@ struct SetSelector: Verb {
     if arguments.isEmpty { throw kubectl.fail("one selector is required") }
     let text = arguments.removeLast()
     let selector = try kubectl.labelSelector(text)
-    var (targets, problems) = try kubectl.settable(arguments, flags)
+    var (targets, problems) = try kubectl.setTargets(arguments, flags)
     problems += try kubectl.alter(
       targets, flags, operation: "selector updated", refusal: ""
     ) { tree, target in

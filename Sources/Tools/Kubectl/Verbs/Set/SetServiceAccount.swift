@@ -13,13 +13,13 @@ struct SetServiceAccount: Verb {
     guard let account = arguments.popLast() else {
       throw kubectl.fail("serviceaccount is required")
     }
-    var (targets, problems) = try kubectl.settable(arguments, flags)
+    var (targets, problems) = try kubectl.setTargets(arguments, flags)
     problems += try kubectl.alter(
       targets, flags, operation: "serviceaccount updated",
       refusal: "failed to patch ServiceAccountName "
     ) { tree, target in
-      guard let spec = PodTemplatePlace.spec(target.resource) else {
-        return PodTemplatePlace.refusal(target, flags)
+      guard let spec = PodSpecLocation.spec(target.resource) else {
+        return PodSpecLocation.refusal(target, flags)
       }
       var desired = tree
       // The server mirrors the name in the deprecated `serviceAccount` field, so set both.

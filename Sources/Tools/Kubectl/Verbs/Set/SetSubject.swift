@@ -27,7 +27,7 @@ struct SetSubject: Verb {
     if flags.positional.isEmpty, !flags.hasFiles {
       throw kubectl.fail(TargetQuery.missing)
     }
-    var (targets, problems) = try kubectl.settable(flags.positional, flags)
+    var (targets, problems) = try kubectl.setTargets(flags.positional, flags)
     if subjects.isEmpty {
       throw kubectl.fail("you must specify at least one value of user, group or serviceaccount")
     }

@@ -45,10 +45,10 @@ struct Advice: Sendable {
 extension Walkthrough {
   /// Captures the output of `speak` as a candidate for the advice, instead of printing it.
   mutating func advise(_ rank: Advice.Rank, _ speak: (inout Walkthrough) -> Void) {
-    let start: Int = pieces.count
+    let start: Int = pendingSpans.count
     speak(&self)
-    advice.offer(Array(pieces[start...]), as: rank)
-    pieces.removeSubrange(start...)
+    advice.offer(Array(pendingSpans[start...]), as: rank)
+    pendingSpans.removeSubrange(start...)
   }
 
   /// Prints the collected advice.
@@ -56,7 +56,7 @@ extension Walkthrough {
   /// - Parameter end: the index of the first pending span after the command's output.
   mutating func giveAdvice(afterOutputAt end: Int) {
     let (notes, message): ([Span], [Span]) = advice.take()
-    pieces.insert(contentsOf: notes, at: end)
-    pieces += message
+    pendingSpans.insert(contentsOf: notes, at: end)
+    pendingSpans += message
   }
 }

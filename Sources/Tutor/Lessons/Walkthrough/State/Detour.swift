@@ -9,7 +9,7 @@ enum Detour: Sendable {
   case pastPause(Int, from: Console)
 
   /// The saved console, which `return` restores.
-  var origin: Console {
+  var savedConsole: Console {
     switch self {
     case .freePlay(let origin), .pastPause(_, let origin): origin
     }
@@ -21,8 +21,8 @@ enum Detour: Sendable {
   }
 
   /// Sets the saved console's language, so that a change of language outlasts the detour.
-  mutating func use(_ language: Language) {
-    var console: Console = origin
+  mutating func setLanguage(_ language: Language) {
+    var console: Console = savedConsole
     console.language = language
     switch self {
     case .freePlay: self = .freePlay(from: console)

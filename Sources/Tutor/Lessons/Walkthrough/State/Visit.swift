@@ -3,12 +3,12 @@ import Scoring
 /// The state of a `visit` command, which reopens one or more earlier steps.
 struct Visit: Sendable {
   /// The lesson as the learner left it, to restore when the visit ends. It has no visit of its own.
-  let home: Walkthrough
+  let savedLesson: Walkthrough
   /// The indexes of the steps that are still to be visited.
   private var remaining: [Int]
 
   init(from home: Walkthrough, then remaining: [Int]) {
-    self.home = home
+    self.savedLesson = home
     self.remaining = remaining
   }
 
@@ -17,7 +17,7 @@ struct Visit: Sendable {
 
   /// The saved lesson's score, improved by what the learner earned during the visit.
   func score(after visited: Score, _ rules: Rules) -> Score {
-    var kept: Score = home.score
+    var kept: Score = savedLesson.score
     for (index, result) in visited.steps.enumerated() {
       // Hints and solutions that a visit shows for an unfinished step are charged too.
       let isOpen: Bool = rules.chargesVisitsToOpenSteps && kept.steps[index].state == .open
@@ -25,8 +25,8 @@ struct Visit: Sendable {
       if isOpen || result.isBetter(than: kept.steps[index]) { kept.steps[index] = result }
       kept.steps[index].guesses = guesses
     }
-    if kept.steps[home.index].state == .open, visited.steps[home.index].sawSolution {
-      kept.steps[home.index].sawSolution = true
+    if kept.steps[savedLesson.index].state == .open, visited.steps[savedLesson.index].sawSolution {
+      kept.steps[savedLesson.index].sawSolution = true
     }
     return kept
   }

@@ -1,0 +1,55 @@
+import AppSupport
+import Messages
+import Platform
+import PracticeSessions
+
+/// A learner's review history, `review.json`, which schedules spaced repetition. The whole file is
+/// rewritten after every answer.
+package final class ReviewFile {
+  package private(set) var schedule = ReviewSchedule()
+  private let path: String?
+  /// The number of the session's scores that are already in the schedule.
+  private var recordedCount = 0
+
+  /// - Parameter isKept: false to start with an empty history and never save it.
+  package init(_ learner: String?, isKept: Bool) {
+    guard isKept else {
+      path = nil
+      return
+    }
+    let folder = ProgressFiles(learner: learner).folder
+    Disk.makeFolder(folder)
+    let path = folder + "/review.json"
+    self.path = path
+    guard let text = Disk.read(path).text else { return }
+    if let saved = ReviewSchedule(text) {
+      schedule = saved
+    } else {
+      let backupPath = Disk.setAside(path)
+      CLIMessages.warn(
+        path: path,
+        Text("invalid review history; moved to \(backupPath)", "复习记录无效，已移至 \(backupPath)"))
+    }
+  }
+
+  /// Days since 1970, in the learner's own time zone.
+  package static var today: Int {
+    let now = SystemClock.unixTime
+    return (Int(now) + SystemTimeZone.local.utcOffset(at: now)) / 86_400
+  }
+
+  /// Adds the scores that are new since the last call, and saves the file.
+  ///
+  /// - Parameter scores: all of the session's scores so far, in order.
+  @MainActor package func record(_ scores: [(id: String, score: Int)]) {
+    guard scores.count > recordedCount else { return }
+    for (id, score) in scores[recordedCount...] {
+      schedule.record(id, score: score, on: Self.today)
+    }
+    recordedCount = scores.count
+    guard let path else { return }
+    do { try AtomicFile.write(schedule.text, to: path) } catch {
+      UnsavedWork.addReviewHistory(path, error.text)
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import Cluster
+import Files
+
+/// A filter's input: the named files, or standard input if there are none or the name is `-`. An
+/// unreadable file prints an error and sets `hasFailed`.
+struct FilterInput {
+  var all: [(name: String, text: String)] = []
+  var hasFailed = false
+
+  init(
+    _ names: [String], input: String, of program: String, _ system: inout System
+  ) throws(Halt) {
+    if names.isEmpty { all = [("-", input)] }
+    for name in names {
+      if system.isEndlessDevice(name) {
+        // /dev/zero never ends, so a program that buffers it grows until the kernel kills it.
+        if system.absolute(name) == "/dev/zero" { throw try system.exhaustMemory() }
+        throw system.unsimulated("\(program) \(name)", kind: "endless random input")
+      }
+      if name == "-" || name == "/dev/stdin" {
+        all.append((name, input))
+        continue
+      }
+      switch try system.find(name) {
+      case .text(let text):
+        try system.spend(bytes: text.utf8.count)
+        all.append((name, text))
+      case .folder:
+        system.printError("\(program): \(name): Is a directory")
+        hasFailed = true
+      case .missing(let reason):
+        if system.machineName != nil, system.absolute(name).hasPrefix("/var/log/") {
+          system.report(ShellLimitations.features[system.absolute(name)])
+        }
+        system.printError(Self.missing(name, reason, program, system))
+        hasFailed = true
+      }
+    }
+  }
+
+  /// The error message for a file that cannot be read, in BusyBox's or the GNU program's wording.
+  static func missing(
+    _ name: String, _ reason: String = "", _ program: String, _ system: System
+  ) -> String {
+    let reason = reason == FileProblem.denied.text ? reason : FileProblem.missing.text
+    if system.imageBase.isBusybox {
+      return "\(program): can't open '\(name)': \(reason)"
+    }
+    switch program {
+    case "head", "tail": return "\(program): cannot open '\(name)' for reading: \(reason)"
+    case "sed": return "sed: can't read \(name): \(reason)"
+    case "sort": return "sort: cannot read: \(name): \(reason)"
+    default: return "\(program): \(name): \(reason)"
+    }
+  }
+
+  var joined: String { all.map(\.text).joined() }
+  var lines: [String] { all.flatMap { Lines.split($0.text) } }
+  var status: Int32 { hasFailed ? 1 : 0 }
+}

@@ -59,15 +59,16 @@ extension Console {
   /// Parses a decimal number of seconds, such as `0.5`, into microseconds. The whole part may be at
   /// most 3600.
   static func microseconds(_ text: String) -> Int64? {
+    // `Int64` parses `-0` as 0, so the range check below would miss the sign of `-0.5`.
+    guard !text.contains("-") else { return nil }
     let parts = text.split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count <= 2, let whole = Int64(parts[0]), (0...3_600).contains(whole) else {
       return nil
     }
     guard parts.count == 2 else { return whole * 1_000_000 }
     let digits = parts[1].prefix(6)
-    guard !digits.isEmpty,
-      let part = Int64(digits + String(repeating: "0", count: 6 - digits.count)),
-      part >= 0
+    guard digits.first?.isNumber == true,
+      let part = Int64(digits + String(repeating: "0", count: 6 - digits.count))
     else { return nil }
     return whole * 1_000_000 + part
   }

@@ -297,3 +297,11 @@
   - on node1 iptables -I FORWARD -p tcp --sport 8080 -j REJECT
   - sleep 20
   - {run: on pod3 ss -tan, out: LISTEN, lacks: SYN-RECV}
+
+- id: slow-refuses-a-negative-delay
+  source: kubestep, help slow (SECONDS is a delay)
+  steps:
+  - {run: slow etcd -1, exit: 2, err: SECONDS is a number}
+  - {run: slow etcd -0.5, exit: 2, err: SECONDS is a number, lacks: is slow}
+  - {run: slow etcd 0.+5, exit: 2, err: SECONDS is a number, lacks: is slow}
+  - {run: slow etcd 0.5, out: etcd is slow}

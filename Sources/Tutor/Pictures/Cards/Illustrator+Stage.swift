@@ -24,7 +24,7 @@ extension Illustrator {
     for var tree in plain.namedCards + plain.existingCards(of: stage.earlier) {
       tree.update { card in
         card.isNamed = false
-        card.parts.removeAll { $0.kind == "layer" || graph.cards[$0.id] == nil && $0.isRow }
+        card.parts.removeAll { $0.kind == "layer" }
         if stage.hidesCauses {
           card.children.removeAll { $0.state == missingState || $0.id == Card.absenceID }
           // Nodes and pods keep their state, because that is the symptom.
@@ -85,9 +85,4 @@ extension Illustrator {
       return card
     }
   }
-}
-
-extension Card {
-  /// True for a key of etcd or a revision of a release.
-  fileprivate var isRow: Bool { id.hasPrefix("Key ") || id.hasPrefix("Revision ") }
 }

@@ -154,6 +154,7 @@ struct ConfigPropertyVerb: Verb {
       let noun = String(parts[0].dropLast())
       var entry = configuration.entry(noun, parts[1])
       if parts.count == 2 {
+        if sets { throw kubectl.fail(Self.mapError(configuration.tree.items(parts[0]))) }
         entry = nil
       } else {
         var changed = entry ?? .emptyObject
@@ -166,5 +167,15 @@ struct ConfigPropertyVerb: Verb {
     try configuration.write(&kubectl.system, flags)
     kubectl.print("Property \(goQuoted(arguments[0])) \(sets ? "set" : "unset").")
     return 0
+  }
+
+  /// The error for setting a whole entry. kubectl prints its Go map of entries, whose values are
+  /// pointers, so the addresses here are invented.
+  private static func mapError(_ entries: [Value]) -> String {
+    let names: [String] = entries.map { $0.text("name") }.sortedByBytes()
+    let pairs: [String] = names.enumerated().map { index, name in
+      name + ":0xc000" + String(0x1a_2000 + 0x100 * index, radix: 16)
+    }
+    return "can't set a map to a value: map[\(pairs.joined(separator: " "))]"
   }
 }

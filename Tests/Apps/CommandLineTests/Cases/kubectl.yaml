@@ -94,3 +94,12 @@
   - {run: kubectl get deployment web, out: ' 2/2 '}
   - kubectl patch deployment web --dry-run=client -p '{"spec":{"replicas":3}}' -o yaml | kubectl apply -f -
   - {run: kubectl get deployment web, out: ' 3/3 '}
+
+- id: config-set-of-a-whole-entry
+  source: kubectl, modifyConfig in pkg/cmd/config/set.go
+  steps:
+  - kubectl config set-cluster extra --server=https://127.0.0.1:6443
+  - {run: kubectl config set clusters.extra x, exit: 1, err: '^error: can''t set a map to a value: map\[extra:0x'}
+  - {run: kubectl config get-clusters, out: ^extra$}
+  - kubectl config unset clusters.extra
+  - {run: kubectl config get-clusters, lacks: extra}

@@ -103,3 +103,11 @@
   - {run: kubectl config get-clusters, out: ^extra$}
   - kubectl config unset clusters.extra
   - {run: kubectl config get-clusters, lacks: extra}
+
+- id: history-of-a-missing-revision
+  source: kubectl, Run in pkg/cmd/rollout/rollout_history.go
+  steps:
+  - kubectl create deployment web --image=nginx
+  - kubectl rollout status deployment/web
+  - {run: kubectl rollout history deployment/web --revision=1 -o yaml, out: '^kind: ReplicaSet'}
+  - {run: kubectl rollout history deployment/web --revision=9 -o yaml, exit: 1, err: unable to find the specified revision}

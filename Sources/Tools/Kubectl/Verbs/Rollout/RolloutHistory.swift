@@ -29,7 +29,9 @@ struct RolloutHistory: Verb {
         "no history viewer has been implemented for \(goQuoted(target.resource.kindInGroup))")
     }
     let format = try kubectl.outputFormat(flags)
-    if !format.isStandard, let shown = revisions[requested] ?? revisions.all.last {
+    // A `requested` of 0 means that `--revision` is not set.
+    let shown = requested == 0 ? revisions.all.last : revisions[requested]
+    if !format.isStandard, let shown {
       return try kubectl.printTyped(shown.tree, format, flags)
     }
     if requested == 0 {

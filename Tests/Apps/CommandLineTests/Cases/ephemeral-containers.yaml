@@ -8,3 +8,11 @@
   - {run: kubectl logs web -c first, out: one}
   - {run: kubectl logs web -c second, out: two}
   - {run: kubectl exec web -c second -- echo inside, out: inside}
+
+- id: copy-takes-profile-and-flags
+  source: kubectl, generatePodCopyWithDebugContainer in pkg/cmd/debug/debug.go
+  steps:
+  - kubectl run web --image=nginx
+  - kubectl debug web --copy-to=copy --image=busybox -c d --profile=netadmin --env=A=b --image-pull-policy=IfNotPresent -- sleep 999
+  - run: kubectl get pod copy -o jsonpath='{.spec.containers[1]}'
+    out: [NET_ADMIN, '"name":"A","value":"b"', '"imagePullPolicy":"IfNotPresent"']

@@ -130,6 +130,8 @@ struct DebugOptions {
       if !image.isEmpty { containers[index]["image"] = .string(image) }
       containers[index]["stdin"] = hasInput ? true : nil
       containers[index]["tty"] = hasTerminal ? true : nil
+      applyEnvironmentAndPullPolicy(to: &containers[index])
+      apply(profileTo: &containers[index], onNode: false)
     }
     spec["containers"] = .array(containers)
     var metadata: Value = [
@@ -207,32 +209,41 @@ struct DebugOptions {
     if !command.isEmpty {
       container[flags.bool("arguments-only") ? "args" : "command"] = .strings(command)
     }
-    let policy = flags.string("image-pull-policy")
-    if !policy.isEmpty { container["imagePullPolicy"] = .string(policy) }
     if hasInput { container["stdin"] = true }
     if hasTerminal { container["tty"] = true }
+    applyEnvironmentAndPullPolicy(to: &container)
+    return container
+  }
+
+  /// Applies `--image-pull-policy` and `--env`, which replaces all of the container's variables.
+  private func applyEnvironmentAndPullPolicy(to container: inout Value) {
+    let policy = flags.string("image-pull-policy")
+    if !policy.isEmpty { container["imagePullPolicy"] = .string(policy) }
     let variables = flags.list("env").compactMap { pair -> Value? in
       let sides = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       guard sides.count == 2 else { return nil }
       return ["name": .string(String(sides[0])), "value": .string(String(sides[1]))]
     }
     if !variables.isEmpty { container["env"] = .array(variables) }
-    return container
   }
 
-  /// Sets the container's security context for `--profile` (`pkg/cmd/debug/profiles.go`).
+  /// Sets the container's security context for `--profile` (`pkg/cmd/debug/profiles.go`). A copied
+  /// container may already have one: `baseline` and `restricted` discard it, and the rest add to it.
   private func apply(profileTo container: inout Value, onNode: Bool) {
+    func addCapabilities(_ names: [Value]) {
+      let existing: [Value] = container.items("securityContext", "capabilities", "add")
+      container.set("securityContext", "capabilities", "add", to: .array(existing + names))
+    }
     switch flags.string("profile") {
-    case "general" where !onNode:
-      container["securityContext"] = ["capabilities": ["add": ["SYS_PTRACE"]]]
-    case "netadmin":
-      container["securityContext"] = ["capabilities": ["add": ["NET_ADMIN", "NET_RAW"]]]
+    case "general" where !onNode: addCapabilities(["SYS_PTRACE"])
+    case "netadmin": addCapabilities(["NET_ADMIN", "NET_RAW"])
+    case "baseline": container["securityContext"] = nil
     case "restricted":
       container["securityContext"] = [
         "allowPrivilegeEscalation": false, "capabilities": ["drop": ["ALL"]],
         "runAsNonRoot": true, "seccompProfile": ["type": "RuntimeDefault"],
       ]
-    case "sysadmin": container["securityContext"] = ["privileged": true]
+    case "sysadmin": container.set("securityContext", "privileged", to: .bool(true))
     default: break
     }
   }

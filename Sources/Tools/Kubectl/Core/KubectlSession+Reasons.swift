@@ -105,7 +105,10 @@ extension KubectlSession {
   /// Records why the configured server did not respond.
   mutating func explainNoResponse() {
     let actualServer: String = system.initialKubeconfig().server
-    if server == actualServer || server.hasSuffix("443") {
+    // The API server has several addresses, so a usual port counts as correct: that of the
+    // `kubernetes` Service, of kubeadm or of minikube.
+    let hasUsualPort: Bool = [":443", ":6443", ":8443"].contains { server.hasSuffix($0) }
+    if server == actualServer || hasUsualPort {
       return system.explain(blockedBy: .component(.apiServer))
     }
     system.explain(

@@ -169,3 +169,10 @@
   - {run: why, out: helm upgrade}
   - {run: helm install two ./c --set image.tag=1.27, exit: 1}
   - {run: why, out: release two did not create it}
+
+- id: wrong-port-that-ends-in-443
+  source: https://kubernetes.io/docs/reference/networking/ports-and-protocols/
+  steps:
+    - kubectl config set-cluster kubernetes --server=https://127.0.0.1:9443
+    - {run: kubectl get pods, exit: 1, err: was refused}
+    - {run: why, out: '^Cause: kubectl is configured for \S+:9443'}

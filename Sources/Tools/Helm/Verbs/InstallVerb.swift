@@ -49,8 +49,9 @@ struct InstallVerb: HelmVerb {
       }
     }
     try ReleaseName.check(name, &system)
-    let context: RenderOptions = source.renderOptions(
+    var context: RenderOptions = source.renderOptions(
       name, try options.settings.namespace(&system), &system)
+    try ChartFolder.readUsedFiles(of: source.chart, source.values, &context, &system)
     let rendering: Rendering
     do throws(ChartFailure) {
       rendering = try source.render(context, &system)

@@ -109,3 +109,12 @@
     - {run: helm upgrade a two --reuse-values, out: ^tag=old size=xl added=$}
     - {run: helm upgrade a two --reset-then-reuse-values, out: ^tag=new size=xl added=here$}
     - {run: helm upgrade a two --reset-values, out: ^tag=new size=s added=here$}
+
+- id: client-dry-run-reads-files
+  source: https://helm.sh/docs/chart_template_guide/accessing_files/
+  files:
+    c/Chart.yaml: "{apiVersion: v2, name: c, version: 1.0.0}"
+    c/a.txt: hello
+    c/templates/a.yaml: "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c\ndata:\n  a: {{ .Files.Get \"a.txt\" }}\n"
+  steps:
+    - {run: helm install one ./c --dry-run=client, out: 'a: hello$'}

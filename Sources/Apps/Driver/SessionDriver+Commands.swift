@@ -55,21 +55,22 @@ extension SessionDriver {
       return frontEnd.show(Span(.text, recording.diskFiles.summary(session.language)))
     }
     let path: String? = recording.paths.last
+    let asksToStop: Bool = argument == "off" || argument == "pause"
     let text: Text =
-      switch (argument, path) {
-      case (_, nil):
+      switch path {
+      case nil:
         Text("This session is not recorded.", "本次会话没有记录。")
-      case (_, let path?) where isAssignment:
+      case let path? where isAssignment:
         Text("An assignment is always recorded: \(path)", "作业会全程记录：\(path)")
-      case ("off"?, let path?), ("pause"?, let path?):
+      case let path? where asksToStop:
         Text(
           "Recording stopped, so further progress is not saved: \(path). New sessions are recorded again.",
           "记录到此为止，进度也只保存到这里：\(path)。重新开始的会话会再次记录。")
-      case (_, let path?):
+      case let path?:
         Text(
           "Recording to \(path). Type transcript off to stop.", "记录在 \(path)。transcript off 停止记录。")
       }
-    if argument ?? "on" != "on", !isAssignment { recording.stop() }
+    if asksToStop, !isAssignment { recording.stop() }
     let report: String =
       CLIMessages.laidOut(text[session.language] + "\n", columns: session.sessionSettings.columns)
       + ((path ?? recording.stoppedPath) == nil

@@ -187,3 +187,12 @@ def test_a_build_secret_is_read_only_where_it_is_used(plant, command, step, is_r
     assert bool(plant.recorded(Path("a.cast").read_text())) == is_read
     assert ("token.txt (may hold secrets)" in result.stderr) == is_read
     assert verdict(grade("a.cast")[0])[0] == "verified"
+
+
+@pytest.mark.parametrize("word", ["off", "pause"])
+def test_only_off_and_pause_stop_the_recording(word):
+    lines = ["transcript status", "echo kept-$((1+1))", f"transcript {word}", "echo lost-$((1+1))"]
+    result = run("sandbox", "--record", "a.cast", lines=lines)
+    assert "Recording to" in result.stdout
+    assert "Recording stopped" in result.stdout
+    assert re.findall(r"(?:kept|lost)-2", Path("a.cast").read_text()) == ["kept-2"]

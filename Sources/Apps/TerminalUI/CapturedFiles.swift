@@ -26,7 +26,10 @@ struct CapturedFiles {
       guard typedNames.contains(path) else {
         return (path, Text("its name was not typed in this session", "这个文件名不是在这里输入的")[language])
       }
-      return Disk.put(path, bytes).map { (path, $0.english) }
+      guard let error = Disk.put(path, bytes) else { return nil }
+      // `save` recognizes this error by its English text, and prints its own advice instead.
+      let isExisting: Bool = error.english == "file exists"
+      return (path, isExisting ? error.english : error[language])
     }
   }
 }

@@ -196,3 +196,12 @@ def test_only_off_and_pause_stop_the_recording(word):
     assert "Recording to" in result.stdout
     assert "Recording stopped" in result.stdout
     assert re.findall(r"(?:kept|lost)-2", Path("a.cast").read_text()) == ["kept-2"]
+
+
+def test_a_failed_save_is_explained_in_the_language_of_the_session():
+    write("taken", "old\n")
+    lines = ["echo x > f", "save f missing/f", "save f taken"]
+    result = run("sandbox", "--lang", "zh-Hans", "--record", "a.cast", lines=lines)
+    assert "磁盘上已有 taken" in result.stdout + result.stderr
+    assert verdict(grade("a.cast")[0])[0] == "verified"
+    assert "没有那个文件或目录" in result.stdout + result.stderr

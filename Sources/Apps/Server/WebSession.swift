@@ -315,7 +315,6 @@ final class WebSession {
     var controls: Controls = session.controls
     controls.steps = session.outline
     if driver.question != nil { controls.actions = Controls.confirmation.actions }
-    if case .offer? = driver.question { controls.actions = Controls.confirmation.actions }
     if isClosed { controls = Controls() }
     deadline = controls.secondsLeft.map { SystemClock.boot.milliseconds + Int64($0) * 1_000 }
     let (place, folder): (String, String) = session.promptConsole.location

@@ -11,14 +11,14 @@ extension OracleRunner {
       }
       let total = Int(testCase["total"]?.int ?? 0)
       var differences = Differences()
-      for (name, error, roundingUp) in [("roundUp", "error", true), ("roundDown", "error2", false)]
-      {
+      let roundings = [("roundUp", "error", true), ("roundDown", "error2", false)]
+      for (name, errorKey, roundingUp) in roundings {
         do throws(IntOrStringError) {
           let scaled = try value.scaled(to: total, roundingUp: roundingUp)
           differences.expect(name, .int(Int64(scaled)), is: testCase[name])
-          differences.expect(error, .null, is: testCase[error])
+          differences.expect(errorKey, .null, is: testCase[errorKey])
         } catch {
-          differences.expect(name, .string(error.description), is: testCase["error"])
+          differences.expect(name, .string(error.description), is: testCase[errorKey])
         }
       }
       return differences.summary(of: testCase)

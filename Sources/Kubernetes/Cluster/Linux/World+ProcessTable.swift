@@ -25,7 +25,7 @@ extension World: ProcessTableSource {
     case .program(let pid): return signal(pid, name, cause: cause)
     case .child(let pid):
       if ["STOP", "CONT"].contains(name) { return signal(pid, name, cause: cause) }
-      interruptCommand(pid, cause: cause)
+      if !ProcessLifecycle.isIgnoredByDefault(name) { interruptCommand(pid, cause: cause) }
     case .server(let place, let index):
       send(name, toServer: index, at: place, cause: cause)
     case .initProcess(let home): return signal(container: home, name, cause: cause)

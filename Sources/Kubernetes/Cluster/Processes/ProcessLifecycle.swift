@@ -137,16 +137,21 @@ enum ProcessLifecycle {
       end(pid, status, cause: cause, &env)
       return true
     }
+    if isIgnoredByDefault(name) { return true }
+    let signalName: String = DockerSignal.name(name) ?? name
+    if ["TSTP", "TTIN", "TTOU"].contains(signalName) {
+      freeze(pid, true, cause: cause, &env)
+      return true
+    }
     env.cancelTimers(of: pid)
-    // The exit code is 128 plus the signal's number. Any other signal counts as SIGTERM.
-    let exitCode: Int32 =
-      switch name {
-      case "KILL": 137
-      case "INT": 130
-      default: 143
-      }
-    end(pid, exitCode, cause: cause, &env)
+    // The exit code is 128 plus the signal's number. An unknown signal counts as SIGTERM.
+    end(pid, DockerSignal.exitStatus(signalName) ?? 143, cause: cause, &env)
     return true
+  }
+
+  /// True for a signal that has no effect on a process without a handler (signal(7)).
+  static func isIgnoredByDefault(_ name: String) -> Bool {
+    ["CHLD", "URG", "WINCH"].contains(DockerSignal.name(name) ?? name)
   }
 
   /// Suspends or continues a process (SIGSTOP, SIGCONT). A resume that arrives in between is

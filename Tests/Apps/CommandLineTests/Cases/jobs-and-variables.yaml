@@ -31,3 +31,12 @@
   - {run: kubectl exec web -- printenv TRACK, out: ^canary$}
   - sleep 30
   - {run: kubectl exec web -- printenv TRACK, out: ^stable$}
+
+- id: default-actions-of-signals
+  source: signal(7), the table of standard signals; bash(1), EXIT STATUS
+  steps:
+  - {run: 'sleep 100 & kill -HUP $!; wait $!; echo status $?', out: ^status 129$}
+  - {run: 'sleep 100 & kill -USR1 $!; wait $!; echo status $?', out: ^status 138$}
+  - {run: 'sleep 100 & kill $!; wait $!; echo status $?', out: ^status 143$}
+  - {run: 'sleep 3 & kill -s WINCH $!; wait $!; echo status $?', out: ^status 0$}
+  - {run: 'sleep 3 & kill -s SIGCHLD $!; wait $!; echo status $?', out: ^status 0$}

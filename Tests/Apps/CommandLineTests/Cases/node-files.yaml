@@ -70,3 +70,14 @@
   - ssh control-plane rm /etc/kubernetes/pki/apiserver.crt
   - {run: ssh control-plane kubeadm certs renew all, out: ['MISSING! certificate for serving the Kubernetes API', serving etcd renewed]}
   - {run: ssh control-plane test -e /etc/kubernetes/pki/apiserver.crt, exit: 1}
+
+- id: a-sibling-of-the-manifest-directory-is-not-watched
+  source: kubernetes/pkg/kubelet/config/file_linux.go, doWatch
+  world: kubeadm
+  kubernetes: '1.34'
+  steps:
+  - |-
+    kubectl run web --image=nginx:1.27 --dry-run=client -o yaml --overrides='{"spec":{"serviceAccountName":"default"}}' | ssh node-1 'cat > /etc/kubernetes/manifests/web.yaml'
+  - {run: ssh node-1 journalctl -u kubelet | grep -c 'may not reference', out: ^1$}
+  - ssh node-1 mkdir /etc/kubernetes/manifests-backup
+  - {run: ssh node-1 journalctl -u kubelet | grep -c 'may not reference', out: ^1$}

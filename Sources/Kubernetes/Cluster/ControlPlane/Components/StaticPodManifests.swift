@@ -38,9 +38,8 @@ enum StaticPodManifests {
       switch change {
       case .set(let location, _), .append(let location, _, _): location
       }
-    guard location.path.hasPrefix(directory), location.disk.hasPrefix(DiskName.host("")) else {
-      return
-    }
+    let isInDirectory: Bool = location.path == directory || location.path.hasPrefix(directory + "/")
+    guard isInDirectory, location.disk.hasPrefix(DiskName.host("")) else { return }
     let node = String(location.disk.dropFirst(DiskName.host("").count))
     guard env.kubelets[node] != nil else { return }
     readManifests(of: node, changed: location.path, cause: cause, &env)

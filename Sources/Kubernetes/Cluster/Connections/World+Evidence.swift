@@ -49,7 +49,7 @@ extension World {
   /// The first container that runs a server, or else the first.
   func serverPlace(of pod: Object<Pod>) -> Place {
     let places: [Place] = pod.spec.containers.map {
-      .container(node: pod.spec.nodeName, pod: pod.uid, name: $0.name)
+      .container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: $0.name)
     }
     return places.first { !servers(at: $0).isEmpty } ?? places.first ?? .host(pod.spec.nodeName)
   }

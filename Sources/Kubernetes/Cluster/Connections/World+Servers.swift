@@ -87,7 +87,7 @@ extension World: ConnectionEnvironment {
 
   func servers(of pod: Object<Pod>) -> [RunningServer] {
     (pod.spec.containers + pod.spec.initContainers).flatMap { container in
-      servers(at: .container(node: pod.spec.nodeName, pod: pod.uid, name: container.name))
+      servers(at: .container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: container.name))
     }
   }
 

@@ -150,7 +150,7 @@ package struct APIExchange: Hashable, Sendable {
     let container = path[option: "container"] ?? pod.spec.containers.first?.name ?? ""
     var lines =
       system.containerLog(
-        node: pod.spec.nodeName, pod: pod.uid, container: container,
+        node: pod.spec.nodeName, pod: pod.runtimeUID, container: container,
         previous: path[option: "previous"] == "true") ?? []
     if let count = path[option: "tailLines"].flatMap({ Int($0) }) {
       lines = Array(lines.suffix(max(0, count)))

@@ -46,6 +46,6 @@ extension World {
     guard case .host(let name) = place, let slash = name.firstIndex(of: "/") else { return place }
     let key = ObjectKey(String(name[..<slash]), String(name[name.index(after: slash)...]))
     guard let pod = pod(key), let first = pod.spec.containers.first else { return nil }
-    return .container(node: pod.spec.nodeName, pod: pod.uid, name: first.name)
+    return .container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: first.name)
   }
 }

@@ -238,3 +238,16 @@
   - {run: kubectl describe node node-1, out: MemoryPressure +True}
   - sleep 320
   - {run: kubectl describe node node-1, out: MemoryPressure +False}
+
+- id: a-mirror-pod-leads-to-its-static-pods-containers
+  source: kubernetes/pkg/kubelet/pod/pod_manager.go, TranslatePodUID
+  world: kubeadm
+  steps:
+  - kubectl run web --image=nginx:1.27 --dry-run=client -o yaml | ssh node-1 'cat > /etc/kubernetes/manifests/web.yaml'
+  - sleep 20
+  - kubectl proxy &
+  - sleep 1
+  - {run: 'curl -s localhost:8001/api/v1/namespaces/default/pods/web-node-1/log', out: start worker process}
+  - {run: on web-node-1 nslookup kubernetes.default.svc.cluster.local, out: 'Address: 10\.96\.0\.1$'}
+  - kubectl expose pod web-node-1 --name web --port 80 --target-port 81
+  - {run: why svc/web, out: 'listens\s+on\s+80'}

@@ -83,11 +83,16 @@ struct Split: Command {
         case "M": 1 << 20
         default: 1
         }
+      let (partSize, overflows) = bytes.multipliedReportingOverflow(by: unit)
+      guard !overflows else {
+        throw .exit(
+          1, "split: invalid number of bytes: ‘\(size)’: Value too large for defined data type")
+      }
       var rest = Array(texts.joined.utf8)[...]
       while !rest.isEmpty {
         try system.spend(bytes: 1)
-        parts.append(String(decoding: rest.prefix(bytes &* unit), as: UTF8.self))
-        rest = rest.dropFirst(max(1, bytes &* unit))
+        parts.append(String(decoding: rest.prefix(partSize), as: UTF8.self))
+        rest = rest.dropFirst(partSize)
       }
     } else {
       let count = max(1, try options.number("l") ?? 1000)

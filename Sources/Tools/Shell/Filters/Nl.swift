@@ -11,6 +11,10 @@ struct Nl: IncrementalCommand {
     let options = try system.options(arguments, of: name, flags: "", values: "bwsnv", ignored: "n")
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
     let width = min(100, try options.number("w") ?? 6)
+    guard width > 0 else {
+      throw .exit(
+        1, "nl: invalid line number field width: ‘\(width)’: Numerical result out of range")
+    }
     let separator = options["s"] ?? "\t"
     var number = try options.number("v") ?? 1
     for line in texts.lines {

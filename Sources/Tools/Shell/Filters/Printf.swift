@@ -98,7 +98,9 @@ struct Printf: Command {
       var precision: Int?
       if rest.first == "." {
         rest.removeFirst()
-        precision = number(&rest, &words) ?? 0
+        let requested: Int = number(&rest, &words) ?? 0
+        // A negative precision, which only `*` can supply, counts as omitted.
+        precision = requested < 0 ? nil : requested
       }
       guard let letter = rest.popFirst() else {
         errors.append("printf: %: missing conversion specifier")
@@ -122,8 +124,8 @@ struct Printf: Command {
         status = 1
         return false
       }
-      if flags.contains("-") {
-        result += text.rightPadded(to: size)
+      if flags.contains("-") || size < 0 {
+        result += text.rightPadded(to: abs(size))
       } else if flags.contains("0"), letter != "s", letter != "b", letter != "c" {
         let sign = text.hasPrefix("-") || text.hasPrefix("+") ? String(text.prefix(1)) : ""
         result +=

@@ -117,3 +117,9 @@
   - {run: kubectl get pods, out: Terminating}
   - kubectl delete pod idle --grace-period=0 --force
   - {run: kubectl get pods, err: No resources found}
+- id: negative-and-huge-sizes-in-text-tools
+  source: GNU coreutils 9.1 and bash's printf
+  steps:
+  - {run: "printf '%.*s|%.*f|%*s|' -1 abc -1 1.5 -3 a", out: '\Aabc\|1\.500000\|a  \|'}
+  - {run: echo | nl -w -5, exit: 1, err: invalid line number field width}
+  - {run: echo a | split -b 9007199254740992k, exit: 1, err: 'invalid number of bytes: .*Value too large'}

@@ -34,7 +34,8 @@ private struct Search {
     case kind(Character)
     /// `sign` is `+` for more than the value, `-` for less and `=` for equal.
     case size(sign: Character, bytes: Int)
-    case minutes(sign: Character, Int64)
+    /// The age in whole units of `unitSeconds`, rounded down.
+    case age(sign: Character, Int64, unitSeconds: Int64)
     case empty
   }
 
@@ -116,7 +117,7 @@ private struct Search {
       throw .exit(1, "find: invalid argument `\(value)' to `\(word)'")
     }
     if word == "-size" { return .size(sign: sign, bytes: number * unit) }
-    return .minutes(sign: sign, Int64(number) * (word == "-mtime" ? 1440 : 1))
+    return .age(sign: sign, Int64(number), unitSeconds: word == "-mtime" ? 86_400 : 60)
   }
 
   mutating func survey(_ start: String, _ system: inout System) throws(Halt) {
@@ -157,8 +158,8 @@ private struct Search {
       case .path(let glob): holds = glob.matches(Array(path.unicodeScalars))
       case .kind(let letter): holds = FileText.mode(node).first == (letter == "f" ? "-" : letter)
       case .size(let sign, let bytes): holds = compare(Int64(node.size), sign, Int64(bytes))
-      case .minutes(let sign, let minutes):
-        holds = compare((now - node.changed) / 60, sign, minutes)
+      case .age(let sign, let count, let unitSeconds):
+        holds = compare((now - node.changed) / unitSeconds, sign, count)
       case .empty:
         holds = node.isFolder ? system.names(in: path, or: disk)?.isEmpty ?? false : node.size == 0
       }

@@ -38,3 +38,12 @@
   - {run: docker exec box mkdir /etc, exit: 1, err: "mkdir: can't create directory '/etc': File exists"}
   - {run: "docker exec box sh -c 'echo a b | wc'", out: '\A {8}1 {9}2 {9}4$'}
   - {run: "docker exec box sh -c 'echo a > a; echo b > b; diff a b'", exit: 1, out: '^-a\n\+b$'}
+
+- id: find-mtime-counts-whole-days
+  source: GNU find, which discards the fraction of a day
+  steps:
+  - touch a
+  - sleep 130
+  - {run: find a -mtime 0, out: '\Aa$'}
+  - {run: find a -mtime +0, lacks: a}
+  - {run: find a -mmin +1, out: '\Aa$'}

@@ -59,6 +59,9 @@ struct DockerInfoVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     let containers = try docker.containers()
+    let machine: String = docker.machine
+    let engineName: String =
+      machine.isEmpty ? docker.system.hostName : docker.system.machineName(for: machine)
     if !flags.string("format").isEmpty {
       var swarm: Value = ["LocalNodeState": "inactive", "NodeID": "", "ControlAvailable": false]
       if case .success(.swarm(let state, let id)) = try docker.try(.swarm(.state)) {
@@ -72,7 +75,7 @@ struct DockerInfoVerb: DockerVerb {
         "Containers": .int(Int64(containers.count)),
         "ContainersRunning": .int(Int64(containers.count { $0.state == .running })),
         "Images": .int(Int64(try docker.images().count)), "Driver": "overlay2", "NCPU": 4,
-        "ServerVersion": .string(DockerVersion.client), "Name": .string(docker.system.hostName),
+        "ServerVersion": .string(DockerVersion.client), "Name": .string(engineName),
         "OperatingSystem": "Debian GNU/Linux 12 (bookworm)", "OSType": "linux", "Swarm": swarm,
         "ContainersPaused": .int(Int64(containers.count { $0.state == .paused })),
         "ContainersStopped": .int(Int64(containers.count { !$0.isRunning })),
@@ -108,7 +111,7 @@ struct DockerInfoVerb: DockerVerb {
        Architecture: x86_64
        CPUs: 4
        Total Memory: 7.752GiB
-       Name: \(docker.system.hostName)
+       Name: \(engineName)
        Docker Root Dir: /var/lib/docker
       """)
     return 0

@@ -30,3 +30,10 @@
   steps:
   - docker run -d --name web --network host nginx
   - {run: "docker network inspect -f '{{range .Containers}}{{.Name}}={{.IPv4Address}}{{end}}' host", out: ^web=$}
+- id: info-names-the-engine-host
+  source: https://docs.docker.com/reference/cli/docker/system/info/
+  world: docker
+  steps:
+  - {run: "docker -H ssh://server-1 info -f '{{.Name}}'", out: ^server-1$}
+  - {run: "docker -H ssh://server-1 info", out: '^ Name: server-1$'}
+  - {run: "docker info -f '{{.Name}}'", out: ^workstation$}

@@ -137,7 +137,7 @@ struct ServiceScaleVerb: DockerVerb {
           "invalid scale specifier '\(text)'.\nSee 'docker service scale --help'.\n\nUsage:  docker service scale \(arguments)\n\nScale one or multiple replicated services"
         )
       }
-      guard let replicas = UInt64(value), replicas <= 1_000 else {
+      guard let replicas = UInt64(value) else {
         throw .failure(
           "\(name): invalid replicas value \(value): strconv.ParseUint: parsing \(goQuoted(value)): invalid syntax"
         )
@@ -149,6 +149,10 @@ struct ServiceScaleVerb: DockerVerb {
       var spec = swarm.services[index].spec
       guard spec.replicas != nil else {
         throw .failure("\(name): scale can only be used with replicated or replicated-job mode")
+      }
+      guard replicas <= 1_000 else {
+        docker.report(feature: "--replicas above 1,000", shownAs: "docker service scale " + text)
+        throw .exit(1, "")
       }
       spec.replicas = Int(replicas)
       _ = try docker.swarm(.update(name, spec))

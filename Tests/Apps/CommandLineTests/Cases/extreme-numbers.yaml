@@ -123,3 +123,11 @@
   - {run: "printf '%.*s|%.*f|%*s|' -1 abc -1 1.5 -3 a", out: '\Aabc\|1\.500000\|a  \|'}
   - {run: echo | nl -w -5, exit: 1, err: invalid line number field width}
   - {run: echo a | split -b 9007199254740992k, exit: 1, err: 'invalid number of bytes: .*Value too large'}
+- id: scaling-a-swarm-service-past-the-limit
+  source: https://docs.docker.com/reference/cli/docker/service/scale/
+  world: docker
+  steps:
+  - docker swarm init
+  - docker service create -q -d --name web nginx
+  - {run: docker service scale web=1001, exit: 1, lacks: invalid syntax, notes: 'at most 1,000 replicas'}
+  - {run: docker service scale web=many, exit: 1, err: invalid syntax}

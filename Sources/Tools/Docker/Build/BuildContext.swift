@@ -6,7 +6,8 @@ import Simulation
 /// The files that a build reads from its context folder: those that the Dockerfile's steps name,
 /// minus those that `.dockerignore` excludes.
 ///
-/// Files from the real disk are deferred, so copying them puts no contents in the transcript.
+/// Files from the real disk are deferred: the transcript records their contents only when something
+/// reads them, which copying does not.
 struct BuildContext {
   private(set) var files = FileTree()
   private(set) var size: Int = 0
@@ -37,6 +38,8 @@ struct BuildContext {
       break
     }
     guard isUsed else { return }
+    // The command reruns from its start after each wait for the disk. `keep` memoizes the walk so
+    // far, and `keptOutcome` returns it on the rerun.
     let start = system.beginPart()
     defer { system.endPart() }
     var walk = system.keptOutcome() as? Walk ?? Walk(sources: sources.map(Self.pattern))
@@ -120,6 +123,7 @@ struct BuildContext {
     try system.prefetch(entries.filter { !$0.isFolder }.map { root + relativePath + "/" + $0.name })
     for (name, isFolder) in entries {
       let path = relativePath + "/" + name
+      // A file of the simulated file system takes precedence over the real disk.
       var node = FileNode(.folder, mode: modes[name])
       if case .success(let known) = system.node(at: root + path, followsLast: false) {
         node = FileNode(known.content, mode: known.mode)

@@ -6,6 +6,9 @@ import Simulation
 import Tree
 
 // Resolves the source of FROM and `--from`: another stage, a local image or a registry's image.
+// `Builder.build` calls `resolve` for every needed stage before any step runs, and `start` as each
+// stage begins. `images` are the engine's images, `cache` is the build cache, and `progress` prints
+// BuildKit's numbered steps.
 extension Builder {
   /// The image reference for a name, after any `--build-context NAME=docker-image://…` override.
   private func reference(_ name: String) -> String {
@@ -44,6 +47,7 @@ extension Builder {
     } else if current.base != "scratch" {
       triggers = try metadata(of: reference(current.base), current.start, &docker).onBuild
     }
+    // The parser requires a FROM, so give it a dummy one and drop that afterward.
     var steps = try checking(current.start) { () throws(DockerfileError) in
       try Dockerfile(parsing: (["FROM scratch"] + triggers).joined(separator: "\n")).instructions
     }
@@ -80,6 +84,7 @@ extension Builder {
         image = found
       case .success: break
       case .failure(let refusal):
+        // For `why`: in a multi-stage build, a `--from` without a tag is probably a mistyped stage.
         if stages.count > 1, step.name != "FROM", !name.contains(":") {
           let names: String = stages.map(\.name).joined(separator: ", ")
           docker.system.reasons = [

@@ -3,7 +3,9 @@ import Files
 import Patterns
 import Tree
 
-// COPY and ADD.
+// COPY and ADD. `copy` finds the sources in the build context, a stage or an image, and writes them
+// into a new layer. A `FileView` is a read-only file system; the empty `Disks()` that its lookups
+// take means that no volumes are involved. `position` is the stage as built so far.
 extension Builder {
   /// A file or folder to copy. `contents` holds paths below it, parents first.
   private struct Item {
@@ -77,6 +79,7 @@ extension Builder {
 
   // MARK: Sources
 
+  /// The files and folders that one source argument matches. `title` is the step's progress line.
   private mutating func find(
     _ path: String, _ request: Request, _ step: DockerfileInstruction, _ position: BuildPosition,
     _ title: String, _ docker: inout DockerClient
@@ -169,6 +172,7 @@ extension Builder {
     _ item: Item, _ step: DockerfileInstruction, _ docker: inout DockerClient
   ) throws(Halt) -> Item {
     let hasArchiveName: Bool = [".tar.", ".tgz", ".tbz", ".txz"].contains(where: item.name.contains)
+    // Reading a real disk file records it in the transcript, so read only likely archives.
     if case .deferred(let file) = item.node.content, !file.metadata.isArchive, !hasArchiveName {
       return item
     }

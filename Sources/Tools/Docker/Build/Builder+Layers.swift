@@ -6,7 +6,9 @@ import Simulation
 import Tree
 
 // Runs one step, which either reuses a cached layer or adds a new one. A step that changes no files
-// adds an empty layer, which appears only in the history.
+// adds an empty layer, which appears only in the history. `position` is the stage as built so far.
+// A layer's `origin`, `variables`, `line` and `context`, and the builder's `reason` and `reuse`,
+// are recorded so that the `why` command can explain cache hits and misses.
 extension Builder {
   mutating func run(
     _ step: DockerfileInstruction, _ position: inout BuildPosition, _ docker: inout DockerClient
@@ -25,6 +27,7 @@ extension Builder {
     layer.variables = position.state.variables
     layer.line = step.lines.lowerBound
     reason = emptyVariable(in: step, position.state) ?? reason
+    // First compute the cache key. COPY must read its files for that; RUN does not run yet.
     var command: RunStep?
     switch step.name {
     case "RUN":
@@ -60,6 +63,7 @@ extension Builder {
       }
     }
     try docker.system.spend(bytes: layer.createdBy.utf8.count)
+    // On a cache hit, reuse the layer, but attribute it to this Dockerfile's line.
     if usesCache(in: position.stage), var cachedLayer = cached(layer.cacheKey) {
       if step.changesFiles {
         progress.cached(title, &docker)
@@ -74,6 +78,7 @@ extension Builder {
       return position.add(cachedLayer)
     }
     guard step.changesFiles else { return position.add(layer) }
+    // On a miss, keep the most severe explanation so far, and make the layer.
     let instruction: String = Self.title(of: step, position.state)
     let miss: Reason? = miss(of: layer, step, position)
     if let miss, reason.map({ $0.severity < miss.severity }) ?? true { reason = miss }

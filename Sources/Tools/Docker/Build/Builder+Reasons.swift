@@ -4,6 +4,9 @@ import Messages
 import Tree
 
 // The explanations that `why` gives for a build: failed steps, cache misses and ignored arguments.
+// The builder records them as it runs, and does not print them. `earlierLayers` come from earlier
+// builds of the same Dockerfile. A layer's `origin` is the Dockerfile's path, the parent layer, the
+// instruction and its arguments. A stage's `result` is nil if the stage was not built.
 extension Builder {
   /// A command that shows a step's line in the Dockerfile.
   func dockerfileEvidence(_ step: DockerfileInstruction) -> Evidence {
@@ -44,6 +47,7 @@ extension Builder {
 
   /// Explains a FROM whose image name uses a variable that has no value.
   func emptyBase(in step: DockerfileInstruction) -> Reason? {
+    // A name that contains `:` has a modifier, as in `${NAME:-default}`.
     guard step.name == "FROM",
       let name = Self.variables(in: step).first(where: {
         globals[$0] ?? "" == "" && !$0.contains(":")
@@ -62,6 +66,7 @@ extension Builder {
   private var unusedArgument: Reason? {
     let declared: [String] = dockerfile.instructions.filter { $0.name == "ARG" }.flatMap(\.words)
       .map { RunFlags.splitAssignment($0).0 }
+    // Proxy settings and BuildKit's own arguments work without an ARG.
     let name: String? = options.arguments.keys.first {
       !declared.contains($0) && globals[$0] == nil && !$0.uppercased().hasSuffix("_PROXY")
         && !$0.hasPrefix("BUILDKIT_") && $0 != "SOURCE_DATE_EPOCH"
@@ -101,6 +106,8 @@ extension Builder {
     // After one miss, every later step of the stage misses too.
     if let first = position.steps.first(where: { !$0.isCached }) {
       guard let cause = first.miss else { return nil }
+      // Single out the classic mistake: an install that reruns because source code was copied
+      // before it. Any other step just repeats the first miss's explanation.
       let installers: [String] = ["pip install -r", "npm install", "npm ci", "apt-get", "apk add"]
       guard case .applies(.file(let path)) = cause.rule, !Self.listsDependencies(path),
         installers.contains(where: instruction.contains)
@@ -116,6 +123,8 @@ extension Builder {
           "Copy only the dependency list before the install step, and the rest after it",
           "安装之前只复制依赖清单，其余文件放到安装之后再复制"), evidence: cause.evidence + [dockerfileEvidence(step)])
     }
+    // This is the stage's first miss. Blame the instruction's text if no earlier layer has it. If
+    // one has the same text and parent, blame a copied file or a variable that differs.
     var changed: Setting = .directive(step.name, file: dockerfilePath)
     var changedInput = Text("it or a step before it", "它或它前面的步骤")
     if !earlierLayers.contains(where: { $0.origin.suffix(2) == layer.origin.suffix(2) }) {
@@ -195,6 +204,7 @@ extension Builder {
     let used: [String] = Self.variables(in: step).filter {
       state.variables[$0] == nil && !state.arguments.contains($0) && !step.text.contains($0 + "=")
     }
+    // An unset variable is suspicious only if the build defines it somewhere else.
     let name: String? = used.prefix(20).first { name in
       globals[name] != nil || options.arguments[name] != nil
         || ["ARG \(name)=", "RUN export \(name)="].contains(where: dockerfile.source.contains)
@@ -234,6 +244,8 @@ extension Builder {
     let cdStep = stage.steps.prefix { $0 != step }.last {
       $0.name == "RUN" && $0.words.first == "cd"
     }
+    // In order: another distribution's package manager, `source` in Debian's /bin/sh, three errors
+    // that the package manager reported itself, and last a `cd` in an earlier RUN.
     if lacks(managers.filter { !manager.hasPrefix($0[0]) }.flatMap { $0 }) {
       return Reason(
         .command,

@@ -28,6 +28,9 @@ struct RunExit {
 }
 
 // RUN starts a container from the image built so far, and saves its file changes as a layer.
+// The builder calls `prepare` to get the cache key's inputs, and `execute` only on a cache miss.
+// `--mount` is simulated by a temporary top layer (`RunStep.mounted`), whose paths are then left
+// out of the result.
 extension Builder {
   /// Build arguments that need no ARG and do not affect the cache.
   private static let proxyArguments: [String] = [
@@ -75,6 +78,7 @@ extension Builder {
     run.createOptions.mounts.removeAll { volume in
       run.mountPoints.contains { $0.hasPrefix(volume.target + "/") }
     }
+    // The history lists the build arguments after their count: `RUN |2 A=1 B=2 /bin/sh -c …`.
     let arguments = state.arguments.map { "\($0)=\(state.variables[$0] ?? "")" }
     let shown = (arguments.isEmpty ? [] : ["|\(arguments.count)"] + arguments) + run.words
     run.history = "RUN \(shown.joined(separator: " ").replacing("\n", with: " ")) # buildkit"
@@ -127,6 +131,7 @@ extension Builder {
     let target = run.mounted.resolved(
       FilePath.absolute(targetPath, in: position.state.workingDirectory))
     guard target != "/" else { throw failure("invalid mount target \"/\"", at: step) }
+    // As a real mount does, hide what the image has below the target.
     for (path, _) in try view.descendants(of: target, &docker.system) {
       run.mounted.replace(target + path, with: .hidden)
     }
@@ -135,6 +140,7 @@ extension Builder {
     }
     run.mountPoints.append(target)
     if mount.kind == .cache { run.caches.append((cacheKey, target)) }
+    // A layer's files are writable, so put a read-only anonymous volume over the folder.
     if mount.isReadOnly, root.isFolder {
       run.createOptions.mounts.append(
         DockerMount(.volume, source: "", target: target, isReadOnly: true))
@@ -202,6 +208,7 @@ extension Builder {
     let startFailure =
       "runc run failed: unable to start container process: error during container init: "
     let program = run.words[0]
+    // An image `FROM scratch` has an empty `base`, and only the programs that were copied into it.
     if base.base.isEmpty, program.hasPrefix("/"),
       run.mounted.node(at: run.mounted.resolved(program)) == nil
     {
@@ -227,6 +234,7 @@ extension Builder {
     }
     var result: (files: FileTree, output: String, problem: String?) = (FileTree(), "", nil)
     if case .failure(let refusal) = try docker.try(.start(id)) {
+      // Reword the engine's error for `docker run` as BuildKit's.
       var reason = refusal.message[...]
       if reason.hasSuffix(": unknown") { reason.removeLast(9) }
       if let start = reason.firstRange(of: "exec: ") {

@@ -95,6 +95,7 @@ struct Builder {
     for step in dockerfile.instructions {
       if step.name == "FROM" {
         globals = state.variables
+        // Try the parse first, to record a cause for `why` before the error ends the build.
         if (try? BuildStage(step, index: 0, state.lexer(for: step))) == nil {
           docker.system.explain(emptyBase(in: step))
         }
@@ -167,7 +168,8 @@ struct Builder {
   private mutating func run(stage index: Int, _ docker: inout DockerClient) throws(Halt) {
     var position = try start(of: index, &docker)
     for step in stages[index].steps {
-      // The command reruns from its start after each response, so skip steps that have finished.
+      // The command reruns from its start after each response of the engine. Each step is a "part"
+      // whose outcome `keep` memoizes, so that a rerun restores that state and skips the step.
       let start = docker.system.beginPart()
       defer { docker.system.endPart() }
       if let done = docker.system.keptOutcome() as? FinishedStep {

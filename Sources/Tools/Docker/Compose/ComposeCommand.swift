@@ -5,7 +5,9 @@ import Messages
 import Resources
 import Tree
 
-/// A command of `docker compose`, such as `up`.
+/// A command of `docker compose`, such as `up`. It parses the flags, loads the project into a
+/// `ComposeRun`, and calls `action` on that. `FlagTables` lists the real command's flags; one that
+/// is not simulated has a `description` for its note, or `isIgnored` if the command can run anyway.
 struct ComposeCommand: DockerVerb {
   typealias Action = @Sendable (ComposeRun, inout DockerClient) throws(Halt) -> Int32
 
@@ -103,6 +105,8 @@ struct ComposeCommand: DockerVerb {
       // Print the progress only on a real exit. A suspended command reruns from its start.
       if case .exit = error {
         docker.showProgress()
+        // For `why`: without a better cause, blame an argument that names no service. Skip the
+        // commands whose arguments also include paths, ports or images.
         if docker.system.reasons.isEmpty, arguments.contains("SERVICE"),
           !["cp", "port", "commit"].contains(name),
           let unknown = named.first(where: { (try? run.project.service($0)) == nil })

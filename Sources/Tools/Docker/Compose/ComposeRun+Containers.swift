@@ -4,7 +4,9 @@ import Flags
 import Hashing
 import Tree
 
-// Builds the create options for a service's containers, and creates or re-creates them.
+// Builds the create options for a service's containers, and creates or re-creates them, for `up`,
+// `scale` and `run`. `ComposeLimitations.features` holds the notes about what is not simulated, by
+// title. A `ComposeReader` (`keys`) consumes the keys that are handled; the rest get such a note.
 extension ComposeRun {
   private static let maximumContainers: Int = 200
   private static let maximumPorts: Int = 4_000
@@ -38,7 +40,8 @@ extension ComposeRun {
         ? "\(project.name)-\(service.name)-\(number)" : service.containerName
       options.labels[Self.numberLabel] = String(number)
       options.aliases = [service.name] + options.aliases
-      // Each replica takes the next port of a published range.
+      // Each replica takes the next port of a published range. `options.ports` has one entry for
+      // each item of `ports`, in the same order.
       for (index, port) in (service.definition["ports"]?.asList ?? []).enumerated() {
         guard let range = ComposeShortSyntax.range(port["published"]?.string?[...] ?? "") else {
           continue
@@ -52,6 +55,7 @@ extension ComposeRun {
           result.append((old.id, old.name, old.isRunning ? "Running" : "Created"))
           continue
         }
+        // Record the cause for `why`. A current container gets here only if a flag forces it.
         options.sources.recreation = recreation(of: old, as: options, isForced: isCurrent)
         if !flags.bool("renew-anon-volumes"),
           case .image(let image) = try docker.ask(.image(options.image))
@@ -100,6 +104,7 @@ extension ComposeRun {
       "deploy.mode", "deploy.labels", "deploy.update_config", "deploy.rollback_config",
       "deploy.placement", "deploy.endpoint_mode", "deploy.resources.reservations.cpus")
     docker.system.report(composeKeys: keys.unread)
+    // Another service's `links: [SERVICE:ALIAS]` gives this service a DNS alias.
     let aliases = project.services.flatMap(\.links).compactMap { link in
       link.hasPrefix(service.name + ":") ? String(link.dropFirst(service.name.count + 1)) : nil
     }
@@ -117,6 +122,7 @@ extension ComposeRun {
       options.network =
         "container:" + (try firstID(of: options.network.dropFirst(8), "network namespace", &docker))
     }
+    // Each source is `container:NAME[:MODE]` or `SERVICE[:MODE]`. The engine knows only containers.
     for (index, source) in options.volumesFrom.enumerated() {
       let name = source.prefix { $0 != ":" }
       options.volumesFrom[index] =
@@ -182,6 +188,8 @@ extension ComposeRun {
     _ options: DockerCreateOptions, _ service: ComposeService, _ docker: inout DockerClient
   ) throws(Halt) -> String {
     var options = options
+    // If the service's name resolves to the container on its first network, it does on all of them.
+    // A container of `compose run` lacks that alias by default.
     if options.aliases.contains(service.name) {
       for index in options.otherNetworks.indices {
         options.otherNetworks[index].aliases.insert(service.name, at: 0)

@@ -2,7 +2,10 @@ import Cluster
 import Flags
 import Simulation
 
-// Prints and follows the logs of a project's containers, with each line prefixed by its container.
+// Prints and follows the logs of a project's containers, with each line prefixed by its container,
+// for `compose logs` and a foreground `up`. A container runs either a simulated process
+// (`mainProgram`), whose next output can be awaited, or a built-in server such as nginx, which has
+// no process and only appends to its log.
 extension ComposeRun {
   /// A process can wait for the output of only one container, so several containers are polled each
   /// second. Polling ends after `quietSeconds` without output, or after `pollingSeconds` in total.
@@ -38,6 +41,7 @@ extension ComposeRun {
     }
     docker.showProgress()
     docker.system.print("Attaching to \(shown.map(shortName).joined(separator: ", "))")
+    // From here on, interrupting the client stops the containers.
     for container in started { _ = try docker.try(.attach(container.id, .stop)) }
     var seen = shown.map { container in
       before.contains { $0.id == container.id }
@@ -71,6 +75,7 @@ extension ComposeRun {
     while true {
       let states = try docker.containers()
       quietPolls = printNewLines(of: all, seen: &seen, logOptions, &docker) ? 0 : quietPolls + 1
+      // Report the containers that have exited since the last round.
       for index in running {
         let current = states.first { $0.id == all[index].id }
         if current?.isRunning == true || current?.state == .restarting { continue }
@@ -79,6 +84,7 @@ extension ComposeRun {
         if aborts, status != 0 || !flags.bool("abort-on-container-failure") { return status }
         running.removeAll { $0 == index }
       }
+      // Collect the processes that can be awaited, with that of `--exit-code-from` first.
       var programs: [(index: Int, pid: Int)] = []
       for index in running {
         guard let program = docker.system.mainProgram(of: docker.system.place(of: all[index]))
@@ -94,6 +100,7 @@ extension ComposeRun {
         if !running.isEmpty { docker.system.stopFollowing() }
         return nil
       }
+      // With one container left, or once polling has ended, block until that process prints.
       if let (index, pid) = programs.first, running.count == 1 || !isPolling,
         try !docker.system.attached(to: pid, seen: seen[index], forInput: false).isOver
       {

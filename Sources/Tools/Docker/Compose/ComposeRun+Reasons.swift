@@ -3,8 +3,10 @@ import Flags
 import Messages
 import Tree
 
-// The sources and explanations that Compose records for `why`.
+// What a Compose command records so that the `why` command can explain it later. None of it is
+// printed. A `Reason` whose subject is `.command` is about the command line that just ran.
 extension ComposeRun {
+  /// The files and definition that a service's containers come from, to be stored with them.
   func sources(of service: ComposeService) -> DockerSources {
     var sources: DockerSources = loaded
     sources.definition = service.definition

@@ -5,7 +5,9 @@ import Messages
 import Resources
 import Tree
 
-// The networks and volumes of a project.
+// Creates a project's networks and volumes for `up`, and removes them for `down`. A `key` is the
+// name in the Compose file, and `name` the one in the engine. A `ComposeReader` (`keys`) consumes
+// the fields that are handled; those left `unread` are reported as not simulated.
 extension ComposeRun {
   /// Creates the networks and volumes that the services use, unless they exist.
   func ensureResources(of services: [ComposeService], _ docker: inout DockerClient) throws(Halt) {
@@ -121,6 +123,7 @@ extension ComposeRun {
     if flags.bool("volumes"), case .volumes(let volumes) = try docker.ask(.volumes) {
       let names = project.resources("volumes", usedBy: services).values
         .filter { $0["external"] != true }.map { $0["name"]?.string }
+      // Without a Compose file (`-p NAME down`), only the label identifies the project's volumes.
       for volume in volumes
       where project.sources.paths.isEmpty
         ? volume.labels[Self.projectLabel] == project.name : names.contains(volume.name)

@@ -5,7 +5,10 @@ import Simulation
 import Tree
 
 // `up`, `create`, `scale` and `run`, which bring containers to the state that the files declare.
+// `converge` creates or replaces one service's containers; this file orders the services, starts
+// them and waits for them. `docker.depend(on:)` tells `why` which container to blame for a failure.
 extension ComposeRun {
+  /// `docker compose up`, or `create` if `starts` is false.
   func up(starts: Bool, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     try checkUpFlags()
     var services = try project.ordered(flags.positional, withDependencies: !flags.bool("no-deps"))
@@ -22,6 +25,7 @@ extension ComposeRun {
     try prepare(services, &docker)
     let before = try allContainers(&docker)
     try handleOrphans(among: before, &docker)
+    // A replay switch: transcripts from before servers took time to start keep the plain order.
     if docker.system.context.switches.hasRealisticServers {
       services = Self.startOrder(of: services)
     }
@@ -109,6 +113,7 @@ extension ComposeRun {
         _ = try docker.ask(.start(id))
         docker.reportStep("Container \(name)", "Started")
       } else if state != "Recreated" {
+        // `converge` has already reported a re-creation.
         docker.reportStep("Container \(name)", state)
       }
     }
@@ -245,6 +250,7 @@ extension ComposeRun {
     for dependency in services.dropLast() { try bringUp(dependency, &docker) }
     try awaitDependencies(of: service, &docker)
     var options = try createOptions(for: service, &docker)
+    // A deterministic substitute for the random suffix of the container's name.
     let slug = UInt64(docker.system.now().microseconds) &+ UInt64(before.count { $0.isOneOff })
     options.name =
       flags.isSet("name")

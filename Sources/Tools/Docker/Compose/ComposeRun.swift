@@ -96,6 +96,7 @@ struct ComposeRun {
   }
 
   func copy(_ docker: inout DockerClient) throws(Halt) -> Int32 {
+    // `SERVICE:PATH` names a container's file. A path that starts with `.` or `/` is always local.
     let serviceArguments = flags.positional.indices.filter {
       flags.positional[$0].contains(":") && !"./".contains(flags.positional[$0].prefix(1))
     }
@@ -111,6 +112,7 @@ struct ComposeRun {
     guard !all.isEmpty else {
       throw .failure("no container found for service \(goQuoted(service))")
     }
+    // Copy from the first replica, or to every replica.
     for container in serviceIndex == 0 ? [all[0]] : all {
       var paths = flags.positional
       paths[serviceIndex] = container.name + paths[serviceIndex].dropFirst(service.count)

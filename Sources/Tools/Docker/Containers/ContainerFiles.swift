@@ -3,7 +3,9 @@ import Files
 import Flags
 import Tree
 
-/// `docker cp`: copies files between the client's file system and a container.
+/// `docker cp`: copies files between the client's file system and a container. It reads the source
+/// into tar entries and then writes them. `System.within` runs each half in the file system of the
+/// client or of the container. The path `-` is a tar stream on standard input or output.
 struct DockerCopyVerb: DockerVerb {
   let path = ["cp"]
   let aliases = [["container", "cp"]]

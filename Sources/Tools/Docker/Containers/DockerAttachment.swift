@@ -3,6 +3,9 @@ import Simulation
 
 /// Connects the client's standard streams to a container's main process, for commands such as
 /// `docker run` and `docker attach`.
+///
+/// The main process is a simulated program. `System.attached` waits until it prints, asks for input
+/// (a `prompt`) or exits, and `System.feed` gives it input, with nil for end of file.
 struct DockerAttachment {
   let container: DockerContainer
   let isInteractive: Bool
@@ -30,7 +33,8 @@ struct DockerAttachment {
     }
     let readsKeyboard = isInteractive && docker.system.context.isInteractive && docker.input.isEmpty
     var pipedInput = ClientInput(isInteractive ? docker.input : "")
-    // The count of output pieces shown so far. The loop saves its state so that it resumes quickly.
+    // The count of output pieces shown so far. A command that waits resumes by running again from
+    // its start, so the loop saves its state to skip the iterations that have finished.
     var seen = isPiped ? program.printed : 0
     var loop: NestedLoop? = docker.system.enterNestedLoop()
     if let saved = loop?.state as? (Int, ClientInput) { (seen, pipedInput) = saved }
@@ -45,6 +49,7 @@ struct DockerAttachment {
           piece.text, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
       }
       seen += update.pieces.count
+      // Without a recorded exit status, report an interruption (128 + SIGINT).
       if update.isOver { return try docker.system.end(of: program.pid)?.status ?? 130 }
       guard let prompt = update.prompt else { continue }
       if let line = pipedInput.next(for: prompt) {

@@ -32,6 +32,8 @@ struct DockerLogsVerb: DockerVerb {
       docker.system.stopFollowing()
       return 0
     }
+    // A command that waits resumes by running again from its start. Saving `seen`, the count of
+    // output pieces so far, lets it skip the iterations that have finished.
     var loop: NestedLoop? = docker.system.enterNestedLoop()
     var seen: Int = loop?.state as? Int ?? 0
     while true {

@@ -101,6 +101,7 @@ struct CreateVerb: DockerVerb {
         return id
       case .success: break
       case .failure(let refusal):
+        // A 404 for another kind of object, such as a network, is no reason to pull.
         if case .missing(.object, _)? = refusal.rule { throw RunVerb.failure(refusal) }
         guard refusal.status == 404,
           flags.string("pull") != "never"

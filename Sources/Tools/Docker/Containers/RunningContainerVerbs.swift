@@ -5,7 +5,8 @@ import Messages
 import Simulation
 import Tree
 
-/// `docker exec`: runs another program in a container.
+/// `docker exec`: runs another program in a container. It turns the flags and arguments into a
+/// shell line, and runs that with the container as the process context's `place`.
 struct DockerExecVerb: DockerVerb {
   let path = ["exec"]
   let aliases = [["container", "exec"]]

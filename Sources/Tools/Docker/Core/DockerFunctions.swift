@@ -34,6 +34,7 @@ struct DockerFunctions: TemplateFunctions, Sendable {
       return .string(items.joined(separator: separator))
     case "truncate": return .string(String(text.prefix(number(1))))
     default:
+      // `pad TEXT LEFT RIGHT`.
       if text.isEmpty { return .string(text) }
       return .string(
         String(repeating: " ", count: number(1)) + text + String(repeating: " ", count: number(2)))

@@ -3,7 +3,7 @@ import Flags
 import GoTemplates
 import Tree
 
-/// One row of a listing. The names are the fields of `--format` templates, as in `{{.AccountNames}}`.
+/// One row of a listing. The names are the fields of `--format` templates, as in `{{.Names}}`.
 typealias DockerRow = [(name: String, value: String)]
 
 /// Prints a listing according to `--format`: the default table, a `table` template, JSON, or a

@@ -4,14 +4,18 @@ import Flags
 import Messages
 import Tree
 
-// Compares a container's settings with the current contents of its source files.
+// Lets `why` answer "I edited the file, so why did nothing change?". `sources` is the snapshot of
+// the Compose files, env files and flags from when `container` was created. This extension loads
+// the current files in the same way, and reports the first setting that differs.
 extension ContainerSources {
   /// Explains an edit to a Compose file or env file that the container has not picked up.
   /// - Parameter disk: The latest version of each real file that the session has read, by absolute
   ///   path.
   package func pendingChange(in world: World, disk: [String: FileNode.Content]) -> Reason? {
+    // Report an edit once for a service: skip further replicas and containers of `compose run`.
     guard !sources.files.isEmpty, !container.isOneOff, container.number == 1 else { return nil }
-    // Only `.env` can be parsed without reading all of it into the transcript.
+    // A deferred file's contents enter the transcript only when they are read. Only `.env` can be
+    // parsed without reading all of it, so accept a deferred file only if it was deferred before.
     let disk: [String: FileNode.Content] = disk.filter {
       switch ($0.value, sources.files[$0.key]) {
       case (.text, _), (.deferred, .deferred?): true
@@ -20,6 +24,7 @@ extension ContainerSources {
     }
     var system: System = world.system(rereading: sources, disk: sources.files.merging(disk) { $1 })
     let folder: String? = sources.composeFiles.last.map { FilePath.split($0).folder }
+    // Compose reads these files if they exist, so creating one also counts as an edit.
     let optional: [String] =
       folder.map { folder in ([".env"] + ComposeSources.overrideNames).map { folder + "/" + $0 } }
       ?? []
@@ -34,6 +39,7 @@ extension ContainerSources {
     guard let change = ServiceChange(from: sources.definition, to: current.definition) else {
       return edited.unbuiltArgument
     }
+    // A setting that was removed has no line to point to.
     var origin: Origin? = change.new == nil ? nil : edited.origin(of: change.setting)
     if let name = change.variable, let value = change.new {
       origin?.value = name + "=" + ServiceChange.shown(value).concealed(asValueOf: name)
@@ -63,6 +69,7 @@ extension ContainerSources {
     return container.composeService == nil ? reason : reason.fixed(by: command)
   }
 
+  /// Commands that show the setting in the edited file, and then in the existing container.
   private func evidence(of change: ServiceChange, in file: String) -> [Evidence] {
     let key: String = change.path[change.path.count - 1]
     let running: Evidence =

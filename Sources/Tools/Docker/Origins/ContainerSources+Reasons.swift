@@ -4,8 +4,10 @@ import Messages
 import Resources
 import Tree
 
-// Explanations for settings that have no effect on the container, and for startup races between
-// services.
+// The explanations that `why` gives for settings that have no effect on `container`, and for
+// startup races between Compose services. `container.createOptions` is what the user asked for,
+// `container.configuration` is that merged with the image's defaults, and `container.line` is the
+// argument list that runs. `builtLayers` are the layers from the user's own Dockerfile.
 extension ContainerSources {
   package func ineffectiveSettings(in world: World) -> [Reason] {
     variableReasons
@@ -15,6 +17,7 @@ extension ContainerSources {
   /// Explains a `$NAME` in the container's command that stays literal because no shell runs it.
   private var unexpandedVariable: Reason? {
     let words: [String] = container.line
+    // A shell, an interpreter's inline script (`-c`, `-e`) or envsubst may expand the name itself.
     guard !words.contains(where: { $0.hasSuffix("sh") || ["-c", "-e", "envsubst"].contains($0) }),
       let name = words.flatMap({ references(in: .string($0)) }).first(where: {
         container.configuration.variables[$0.name] != nil
@@ -52,6 +55,7 @@ extension ContainerSources {
     let names: [String] = withheldVariables
     guard !names.isEmpty else { return nil }
     let view: FileView = world.fileView(at: place)
+    // Try the command's first words as paths, to get the text of the scripts that it runs.
     let scripts: [String] = container.line.flatMap { $0.split(separator: " ") }.prefix(16)
       .compactMap { word in
         let path: String = FilePath.absolute(
@@ -67,6 +71,8 @@ extension ContainerSources {
       }
     let text: String = (container.line + scripts).joined(separator: "\n")
     let words = Set(text.split { !$0.isLetter && !$0.isNumber && $0 != "_" })
+    // Look for a variable that the text never assigns but reads, as in `$NAME`, `getenv("NAME")`,
+    // `environ["NAME"]` or `process.env.NAME`.
     let name: String? = names.first { name in
       words.contains(name[...]) && !text.contains(name + "=")
         && ["$", "${", "(\"", "('", "[\"", "['", "env.", "printenv "].contains {
@@ -91,6 +97,7 @@ extension ContainerSources {
       !configuration.command.isEmpty, !configuration.entrypoint[2].contains("$@"),
       !configuration.entrypoint[2].contains("$0")
     {
+      // The ENTRYPOINT became `sh -c SCRIPT`, and the script does not use its arguments.
       sentence = Text(
         "ignores \(arguments), because an ENTRYPOINT in shell form drops CMD and all arguments",
         "忽略了 \(arguments)，因为 shell 形式的 ENTRYPOINT 会丢弃 CMD 和所有参数")
@@ -100,6 +107,8 @@ extension ContainerSources {
       !configuration.entrypoint.contains("--"),
       ["sh", "bash"].contains(FilePath.split(container.createOptions.command.first ?? "").name)
     {
+      // The user asked for a shell, and the ENTRYPOINT is not a wrapper that would run it
+      // (`entrypoint.sh`, `tini --`).
       sentence = Text(
         "passes \(arguments) to its ENTRYPOINT as arguments, because a command replaces only CMD",
         "把 \(arguments) 当作参数传给了 ENTRYPOINT，因为命令只会取代 CMD")
@@ -109,6 +118,7 @@ extension ContainerSources {
       configuration.command.isEmpty, !container.isRunning, !container.wasStopped,
       let ignored = image?.configuration.command, !ignored.isEmpty
     {
+      // A service's entrypoint ran without any arguments, and the container ended by itself.
       sentence = Text(
         "doesn't get the image's CMD \(ContainerAccount.shown(ignored)), because setting entrypoint clears it",
         "没有得到镜像的 CMD \(ContainerAccount.shown(ignored))，因为设置 entrypoint 会清空 CMD")
@@ -145,6 +155,7 @@ extension ContainerSources {
   /// A CMD that a later CMD in the same stage overrides.
   private var repeatedCommand: DockerLayer? {
     let commands: [DockerLayer] = builtLayers.filter { $0.instruction == "CMD" }.suffix(2)
+    // Both must be in one Dockerfile (`origin[0]` is its path), with no FROM between them.
     guard commands.count == 2, commands[0].origin[0] == commands[1].origin[0],
       let text = image?.dockerfile,
       let start = (try? Dockerfile(parsing: text))?.instructions.last(where: {

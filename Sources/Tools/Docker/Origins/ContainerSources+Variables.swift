@@ -3,7 +3,12 @@ import Files
 import Messages
 import Tree
 
-// Traces an environment variable to its source, and explains why it is missing or overridden.
+// For `why`: traces a container's environment variable to its source, and explains why it is
+// missing or overridden. `sources` is what the client read when it created the container:
+// `assignments` from `env_file`, `interpolated` from `.env`, and `shell` from the exported
+// variables. `written(_:)` returns a Compose key's values before interpolation, and `supplier(of:)`
+// says whether the shell or `.env` provides a `$NAME`. A layer's `origin` is its Dockerfile's path,
+// its parent, its instruction and that instruction's arguments.
 extension ContainerSources {
   /// A source that sets a variable.
   enum Definition {
@@ -25,6 +30,7 @@ extension ContainerSources {
     }
     found += sources.assignments.filter { $0.name == name }.map(Definition.envFile)
     for list in written("environment") {
+      // A name without a value sets the variable only if the shell or `.env` provides one.
       guard let value = ComposeShortSyntax.pairs(list.value)[name],
         !value.isNull || supplier(of: name) != nil
       else { continue }
@@ -48,6 +54,7 @@ extension ContainerSources {
     switch definition {
     case .baseImage: return Origin(text, from: baseImage)
     case .layer(let layer):
+      // For `ENV NAME=$ARG`, follow the value on to the build argument.
       let argument: String? = references(in: .string(layer.origin[3])).map(\.name).first {
         image?.buildArguments[$0] != nil
           && image?.buildArguments[$0] == image?.configuration.variables[name]
@@ -74,6 +81,7 @@ extension ContainerSources {
   /// A command that shows the container's value for a variable, or that the variable is absent.
   func environment(showing name: String) -> Evidence {
     let command: String = "docker inspect -f '{{json .Config.Env}}' " + container.name
+    // The expected excerpt ends before the first character that JSON output would escape.
     return container.configuration.variables[name].map {
       Evidence(
         command,
@@ -134,6 +142,8 @@ extension ContainerSources {
   {
     let name: String = reference.name
     let envFileEntry: DockerSources.Assignment? = sources.assignments.last { $0.name == name }
+    // Compose sets the project name itself, and included files have their own variables. Falling
+    // back on `${NAME:-default}` is normal, unless `env_file` shows that another value was meant.
     guard name != "COMPOSE_PROJECT_NAME", !sources.includedFiles.contains(written.file),
       reference.modifier == nil
         || envFileEntry != nil && envFileEntry?.value != reference.modifier?.text
@@ -209,6 +219,7 @@ extension ContainerSources {
   /// an explanation must not depend on its value.
   private func interpolated(_ name: String) -> DockerSources.Assignment? {
     guard let found = sources.interpolated.last(where: { $0.name == name }) else { return nil }
+    // Record the `NAME=` part of a real disk file, so that a replay finds the same assignment.
     if case .deferred(let file)? = sources.files[found.path] { file.use(found.nameRange) }
     return found
   }
@@ -287,6 +298,7 @@ extension ContainerSources {
     let isListed: Bool =
       sources.flags["env"]?.contains(name) == true
       || sources.definition[["environment", name]] != nil
+    // Otherwise, it must be a variable that the user exported, not one that every login has.
     guard
       isListed
         || sources.shell[name] != nil && ShellSession.workstationLogin.environment[name] == nil
@@ -312,6 +324,7 @@ extension ContainerSources {
     guard let value = container.configuration.variables[name], value.count > 2,
       value.first == value.last, "\"'".contains(value.prefix(1))
     else { return nil }
+    // Quotes survive in `docker run --env-file` and in a YAML list item, whose path ends in `]`.
     let reader: String
     switch definitions(of: name).last {
     case .envFile? where container.composeService == nil: reader = "--env-file"

@@ -45,6 +45,7 @@ package struct ContainerSources {
     sources = container.createOptions.sources
   }
 
+  /// A setting's value, and the flag or line that set it. Returns nil if that is unknown.
   package func origin(of setting: Setting) -> Origin? {
     switch setting {
     case .variable(let name): definitions(of: name).last.map { origin(ofVariable: name, $0) }
@@ -66,6 +67,8 @@ package struct ContainerSources {
     }
   }
 
+  /// Searches in order of precedence: `docker update`, the command line, the Compose files and the
+  /// Dockerfile.
   private func origin(ofOption name: String) -> Origin? {
     let spelling =
       Self.spellings.first { ($0.flags + $0.keys).contains(name) }
@@ -294,7 +297,8 @@ extension DockerSources.Assignment {
   var source: Origin.Source { .file(path.asTyped, line: line) }
 }
 
-// Accessors for the elements of `origin`. They trap unless a simulated build made the layer.
+// Accessors for `origin`, which holds a build step's Dockerfile path, parent, instruction name and
+// arguments. They trap unless a simulated build made the layer.
 extension DockerLayer {
   var instruction: String { origin[2] }
   var statement: String { (origin[2] + " " + origin[3]).clipped(to: 60) }

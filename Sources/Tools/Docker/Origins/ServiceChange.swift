@@ -13,9 +13,11 @@ struct ServiceChange {
   let old: Value?
   let new: Value?
 
+  /// Descends through the mappings to the first value that differs. Returns nil if none does.
   init?(from old: Value?, to new: Value?, at path: [String] = []) {
     guard old != new, path != ["deploy", "replicas"], !Self.ignoredKeys.contains(path.first ?? "")
     else { return nil }
+    // Stop at a scalar or list. Joining or leaving a network is a change of `networks` as a whole.
     guard let before = (old ?? [:]).object, let after = (new ?? [:]).object,
       path != ["networks"] || before.names == after.names
     else {

@@ -155,6 +155,7 @@ struct ComposeLoader {
     guard !chain.contains(link) else {
       throw .failure("Circular reference:\n  " + (chain + [link]).joined(separator: "\n  extends "))
     }
+    // Charge the command's work budget. `.spent` ends a command that has exhausted it.
     guard chain.count < Self.maximumDepth else { throw .spent }
     try system.spend(1_000)
     var baseServices = services
@@ -181,6 +182,7 @@ struct ComposeLoader {
     }
     var base = try extended(
       baseName, in: baseServices, of: basePath, chain + [link], baseDiscarded, &system)
+    // A `!reset` or `!override` in this service also discards what it would inherit.
     for key in discarded where key.starts(with: ["services", name]) {
       if base[Array(key.dropFirst(2))] != nil { base.set(key.dropFirst(2), to: nil) }
     }

@@ -22,6 +22,7 @@ enum ComposeMerge {
     var new = new
     if path.count > 2, path[0] == "services" {
       let key = path.dropFirst(2).joined(separator: ".")
+      // These are replaced rather than merged. One logging driver's options do not suit another.
       let changesDriver = old["driver"] != nil && new["driver"] ?? old["driver"] != old["driver"]
       if key == "healthcheck.test" || key.hasPrefix("ulimits.") || key == "logging" && changesDriver
       {

@@ -4,6 +4,11 @@ import Simulation
 import Tree
 
 /// Reads `.env` and `env_file` files as compose-go's dotenv package does.
+///
+/// A `.env` on the real disk may hold unrelated secrets, so it is a `DeferredFile`: `scan()` reads
+/// it without recording it, and `use()` records just one statement in the transcript. Each variable
+/// therefore keeps the statements that its value depends on, to be recorded when it is looked up.
+/// `untracked` variables can be looked up without recording anything.
 struct DotEnv {
   private let path: String
   /// Variables from outside the file, which win when the file refers to a name.

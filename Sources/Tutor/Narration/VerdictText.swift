@@ -31,8 +31,8 @@ package struct VerdictText {
       let points = score.plugins.filter { $0.points != 0 }.map { "\($0.name) \($0.points)" }
       text += "  \(score.node): \(score.total)  (" + points.joined(separator: ", ") + ")\n"
     }
-    let hidden = verdict.rejections.count + verdict.scores.count - 2 * Self.shownNodes
-    if hidden > 0 { text += Text("  … and more\n", "  … 以及更多\n")[language] }
+    let isTruncated: Bool = max(verdict.rejections.count, verdict.scores.count) > Self.shownNodes
+    if isTruncated { text += Text("  … and more\n", "  … 以及更多\n")[language] }
     if !verdict.preemption.isEmpty { text += "  \(verdict.preemption)\n" }
     return text
   }

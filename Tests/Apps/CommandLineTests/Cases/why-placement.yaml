@@ -372,3 +372,12 @@
     - kubectl create deployment wide --image=nginx --replicas=0; kubectl set resources deployment wide --requests=cpu=1
     - kubectl scale deployment wide --replicas=1
     - {run: why deployment/wide, out: ['^Cause: .*limit of 100m', "^Fix: .*LimitRange's default"]}
+
+- id: verdict-marks-omitted-nodes
+  source: docs/reference/lesson-files.md, "World"; the verdict lists at most 20 scored nodes
+  world: many.yaml
+  files:
+    many.yaml: "nodes: 25\n"
+  steps:
+  - kubectl run web --image=nginx
+  - {run: inspect scheduler, out: ['^The scheduler chose', '^  … and more$']}

@@ -148,6 +148,7 @@ extension RequestStages.Failure {
     case .unknownName: Text("the DNS lookup found no such name", "DNS 查询没有找到该名称")
     case .nameServer: Text("the DNS server didn't answer, or failed", "DNS 服务器没有应答或出错")
     case .connection(.connectionRefused): Text("the connection was refused", "连接被拒绝")
+    case .connection(.networkUnreachable): Text("the network was unreachable", "网络不可达")
     case .connection, .unanswered: Text("no response arrived", "没有应答")
     case .closed: Text("the connection was closed without a response", "连接没有应答就关闭了")
     case .notTLS, .certificate: Text("the TLS handshake failed", "TLS 握手失败")

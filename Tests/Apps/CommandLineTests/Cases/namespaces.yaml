@@ -148,3 +148,12 @@
   - sudo ip netns add red
   - {run: ip netns exec red ip link, exit: 255, err: Operation not permitted}
   - {run: sudo ip netns exec red ip -br link, out: '^lo +DOWN'}
+
+- id: why-reports-an-unreachable-network
+  source: connect(2), ENETUNREACH
+  world: netlab-bare
+  steps:
+  - ssh node1
+  - ip netns add red
+  - {run: ip netns exec red ping -c 1 10.0.0.2, err: Network is unreachable, exit: 2}
+  - {run: why, out: [has no link except lo, the network was unreachable], lacks: no response}

@@ -93,11 +93,30 @@ extension Investigation {
   private func statusReasons(of key: ObjectKey, _ secret: Object<Secret>) -> [Reason] {
     var investigation: Investigation = self
     return Helm.reasons(ofRelease: secret) { manifest in
-      let kind: Int? = Catalog.builtIn.firstIndex { $0.resource.kind == manifest["kind"]?.string }
-      let names: [String?] = ["namespace", "name"].map { manifest[["metadata", $0]]?.string }
-      let subject = Reason.Subject.object(
-        kind: kind ?? 0, ObjectKey(names[0] ?? key.namespace, names[1] ?? ""))
+      guard let subject = self.subject(ofManifest: manifest, defaultNamespace: key.namespace)
+      else { return nil }
       return investigation.reasons(for: subject).contains { $0.severity > .remark } ? subject : nil
+    }
+  }
+
+  /// Returns the object that a release's manifest defines; nil if its kind is unknown or it is a
+  /// custom resource that does not exist.
+  private func subject(ofManifest manifest: Value, defaultNamespace: String) -> Reason.Subject? {
+    let kind: String = manifest["kind"]?.string ?? ""
+    let namespace: String = manifest[["metadata", "namespace"]]?.string ?? defaultNamespace
+    let name: String = manifest[["metadata", "name"]]?.string ?? ""
+    if let index = Catalog.builtIn.firstIndex(where: { $0.resource.kind == kind }) {
+      return .object(kind: index, ObjectKey(namespace, name))
+    }
+    let apiVersion: String = manifest["apiVersion"]?.string ?? ""
+    guard
+      let index = world.api.types.firstIndex(where: {
+        $0.resource.kind == kind && apiVersion.hasPrefix($0.resource.group + "/")
+      })
+    else { return nil }
+    let isNamespaced: Bool = world.api.type(index).resource.isNamespaced
+    return world.api.store.get(index, ObjectKey(isNamespaced ? namespace : "", name)).map {
+      Reason.Subject($0)
     }
   }
 

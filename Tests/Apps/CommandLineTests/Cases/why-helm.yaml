@@ -115,3 +115,25 @@
   - sed -i 's/nindent 12/nindent 10/' s/templates/deployment.yaml
   - {run: helm upgrade s ./s, exit: 1}
   - {run: why, out: ['^Cause: .* of s/templates/deployment.yaml', nindent 12]}
+
+- id: release-blocked-by-a-custom-resource
+  source: https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/
+  files:
+    c/Chart.yaml: "apiVersion: v2\nname: c\nversion: 0.1.0\n"
+    c/crds/w.yaml: |
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: widgets.example.com}
+      spec:
+        group: example.com
+        scope: Namespaced
+        names: {kind: Widget, plural: widgets}
+        versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+    c/templates/w.yaml: |
+      apiVersion: example.com/v1
+      kind: Widget
+      metadata: {name: w, finalizers: [example.com/hold]}
+  steps:
+  - helm install one ./c
+  - kubectl delete widget w --wait=false
+  - {run: why release/one, out: '^Cause: Widget w is being deleted', lacks: No problem}

@@ -139,7 +139,10 @@ package struct DetailsTracker {
     switch thing.kind {
     case "Container":
       let id = String(thing.id.dropFirst("Container ".count))
-      return [snapshot.world.dockers.lazy.compactMap { $0.container(id) }.first]
+      for engine in snapshot.world.dockers {
+        if let index = engine.container(id) { return [engine.containers[index]] }
+      }
+      return []
     case "Host" where snapshot.world.isLaboratory, "Pod" where snapshot.world.isLaboratory:
       guard let fabric = snapshot.world.network?.fabric else { return [] }
       let spaces = fabric.spaces.filter { $0.name == thing.name }

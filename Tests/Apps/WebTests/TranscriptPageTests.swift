@@ -86,6 +86,13 @@ struct TranscriptPageTests {
     #expect(page.type("kubectl delete pod web")[pod] == .null)
   }
 
+  @Test func containerDetailsFollowItsSettings() throws {
+    var page = try Page("docker run -d --name db redis")
+    let yaml = page.type("docker update --memory 123m --memory-swap 123m db", field: "yaml")
+    let container = yaml.first { $0.key.hasPrefix("Container ") }
+    #expect(container?.value.string?.contains("128974848") == true)
+  }
+
   @Test func faultUpdatesWhatAnObjectWaitsFor() throws {
     var page = try Page("stop kube-scheduler", "kubectl run web --image=nginx")
     let why = page.type("start kube-scheduler")["Pod default/web"]

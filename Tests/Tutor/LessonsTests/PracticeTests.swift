@@ -1,3 +1,4 @@
+import CourseFormat
 import Foundation
 import Judging
 import LessonContent
@@ -67,6 +68,25 @@ import Testing
     #expect(quiz.results.last?.score == 500)
     #expect(quiz.type("").contains("of 5 points"))
     #expect(quiz.isOver)
+  }
+
+  @Test func anOrderThatCannotBeComputedEarnsZero() throws {
+    let questions = """
+      format: 1
+      lesson: small
+      questions:
+        - id: unlisted
+          form: order
+          ask: Order these.
+          listing: echo none
+          items: [{text: one, line: one}, {text: two, line: two}, {text: three, line: three}]
+      """
+    let files = ["practice.yaml": "format: 1\nquestions: [q.yaml]\n", "q.yaml": questions]
+    let practice = try Practice(LessonFiles(isStrict: false) { files[$0] }, for: "quiz")
+    var quiz = try Quiz(
+      practice, asking: ["unlisted"], seed: 7, on: PracticeContext(language: .english))
+    quiz.type("answer a b c")
+    #expect(quiz.results.map(\.score) == [0])
   }
 
   @Test(arguments: [false, true]) func anExamReportsTimesAndDifferences(isWithheld: Bool) throws {

@@ -84,7 +84,9 @@ extension Question {
       return max(0, hits - (answer.count - hits)) * 1_000 / max(1, right.count)
     case .order:
       // The longest subsequence in the right order counts, less one: a single item is always in order.
-      return (LineDifference(answer, right).commonCount - 1) * 1_000 / max(1, right.count - 1)
+      // There is no common item if `right` is empty, because it could not be computed.
+      let ordered: Int = max(0, LineDifference(answer, right).commonCount - 1)
+      return ordered * 1_000 / max(1, right.count - 1)
     case .match:
       return zip(answer, right).count { $0 == $1 } * 1_000 / max(1, right.count)
     }

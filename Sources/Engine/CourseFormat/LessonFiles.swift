@@ -49,6 +49,7 @@ package struct LessonFiles: Sendable {
   ) {
     self.root = root
     self.isStrict = isStrict
+    // Only the built-in course is created strict. `check --strict` sets `isStrict` afterward.
     isBuiltIn = isStrict
     self.read = read
   }
@@ -59,6 +60,9 @@ package struct LessonFiles: Sendable {
     return root + names.map { "/" + $0 }.joined()
   }
 
+  /// The files in one folder, for listing and reading them. The result's `isBuiltIn` copies
+  /// `isStrict`, so under `check --strict` it is true for any course. That is harmless as long as
+  /// no caller decodes a lesson or a translated text from a subfolder.
   package func subfolder(_ folder: String) -> LessonFiles {
     var files = LessonFiles(root: location(of: folder), isStrict: isStrict) {
       read(folder + "/" + $0)

@@ -3,6 +3,10 @@ import Files
 import Messages
 
 /// The features of BuildKit and of Docker's image commands that are not simulated.
+///
+/// A `LimitationTable` holds the notes that tell a learner so. Its rows come from the section with
+/// its title in a data file, and `values` fills in their placeholders. Code looks up a row by name;
+/// the strings here are names that the code and the data file share.
 package enum BuildLimitations {
   package static let tables: [LimitationTable] = [instructionFlags, flags, features, imageFiles]
 

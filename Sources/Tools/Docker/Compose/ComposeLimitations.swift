@@ -3,6 +3,10 @@ import Getopt
 import Messages
 
 /// The keys, commands and features of Docker Compose that are not simulated.
+///
+/// A `LimitationTable` holds the notes that tell a learner so, each with what to do `instead`. Its
+/// rows come from a data file, plus those that `adding` derives from `FlagTables`, the lists of the
+/// real commands' flags. A `naming` function gives a flag's row its name, or nil for no row.
 package enum ComposeLimitations {
   package static let tables: [LimitationTable] = [keys, commands, features]
 
@@ -21,6 +25,7 @@ package enum ComposeLimitations {
         naming: key) + FlagTables.docker["container security"].rows(instead: ignored, naming: key),
     describe: { FlagTables.docker["docker *"].description(of: $0) })
 
+  /// Those tables list both `docker run` flags and Compose keys. This selects the keys.
   private static func key(_ name: String) -> String? { name.hasPrefix("-") ? nil : name }
 
   static let commands = LimitationTable(

@@ -5,6 +5,9 @@ import Tree
 
 /// A service of a Compose project, decoded into container options and the settings that Compose
 /// itself acts on, such as dependencies and replicas.
+///
+/// `definition` is already in long syntax with defaults (the canonical model). A `ComposeReader`
+/// (`keys`) consumes each key that is read or skipped; the rest are reported as not simulated.
 struct ComposeService {
   enum Condition: String {
     case started = "service_started"

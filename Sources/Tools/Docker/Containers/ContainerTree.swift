@@ -4,6 +4,9 @@ import Simulation
 import Tree
 
 /// Builds the JSON that `docker inspect` prints for containers and networks.
+///
+/// A mount's `createsSource` is true for `-v` and `--tmpfs`, and false for `--mount`. Docker shows
+/// them differently: only `-v` appears in `Binds`, and `--tmpfs` does not appear in `Mounts`.
 enum ContainerTree {
   /// - Parameter pid: The host's process ID for the container's main process.
   static func tree(_ container: DockerContainer, pid: Int) -> Value {

@@ -45,6 +45,7 @@ extension RunFlags {
     for mode in modes where sharedPropagations.contains(mode) {
       docker.system.report(ignored(option: mode, of: "--volume"))
     }
+    // Leave an invalid volume name to the engine, whose error has a different wording.
     if let problem = mount.problem, problem != DockerVolume.problem(ofName: mount.source) {
       docker.system.explain(mount.reasonForProblem)
       throw docker.usageError("\(invalid): \(problem)")

@@ -3,6 +3,10 @@ import Getopt
 import Messages
 
 /// The commands and flags of the real Docker CLI that are not simulated.
+///
+/// A `LimitationTable` holds the notes that tell a learner so: what the `real` program does, and
+/// what happens here `instead`. Its rows come from a data file, plus those that `adding` derives
+/// from `FlagTables`, the lists of the real commands' flags.
 package enum DockerLimitations {
   package static let tables: [LimitationTable] = [
     commands, flags, otherFlags, features, DaemonConfiguration.limitations,

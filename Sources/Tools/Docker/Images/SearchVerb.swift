@@ -17,6 +17,7 @@ struct SearchVerb: DockerVerb {
       .map { FamiliarName.repository(ImageName($0)) }.filter { $0.contains(term) }
     let filters = flags.list("filter")
     let official = filters.last { $0.hasPrefix("is-official=") }.map { $0.hasSuffix("true") }
+    // Without an exact match, or with another filter, note that the real results would differ.
     if !all.contains(term) || filters.contains(where: { !$0.hasPrefix("is-official=") }) {
       let line = (filters.map { "--filter " + $0 } + [term]).joined(separator: " ")
       docker.system.report(

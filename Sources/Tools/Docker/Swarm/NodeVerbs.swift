@@ -72,6 +72,7 @@ struct NodeUpdateVerb: DockerVerb {
       change.availability = availability
     }
     if flags.isSet("role") { change.isManager = flags.string("role") == "manager" }
+    // A label to remove is sent with an empty value.
     change.labels = StringMap(
       flags.list("label-add").map(RunFlags.splitAssignment)
         + flags.list("label-rm").map { ($0, "") })

@@ -273,6 +273,7 @@ struct ServiceLogsVerb: DockerVerb {
     for task in tasks {
       let host = swarm.nodes.first { $0.id == task.node }?.host ?? ""
       let title = "\(swarm.name(of: task)).\(task.id.prefix(12))@\(host)"
+      // A Docker container belongs to no pod.
       let log = docker.system.log(at: .container(node: host, pod: "", name: task.container))
       for line in logOptions.selectLines(log) {
         docker.system.write(

@@ -31,6 +31,7 @@ struct StackDeployVerb: DockerVerb {
     if !ignored.isEmpty {
       docker.system.printError("Ignoring unsupported options: \(ignored.joined(separator: ", "))\n")
     }
+    // Report the keys of networks and volumes that are not simulated: all that are not skipped.
     for (section, driver) in [("networks", "overlay"), ("volumes", "local")] {
       for (_, definition) in project.resources(section, usedBy: project.services) {
         var keys = ComposeReader(definition)
@@ -55,6 +56,7 @@ struct StackDeployVerb: DockerVerb {
     }
     for service in project.services {
       let spec = spec(of: service, in: project, stack, &docker.system)
+      // The lookup also accepts an ID, so check that it matched the name.
       if let index = initialSwarm.service(spec.name),
         initialSwarm.services[index].spec.name == spec.name
       {

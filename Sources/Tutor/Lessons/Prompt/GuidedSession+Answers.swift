@@ -1,6 +1,11 @@
 import Answers
 import Scoring
 
+/// Decides what to do with a line that is typed while a question is open, before it costs an
+/// attempt.
+///
+/// An `AnswerReader` parses the line against the question's form and choices. A frozen reader uses
+/// the rules of 0.7.0 and earlier. `SentenceDetector` tells sentences from commands.
 extension GuidedSession {
   /// Interprets a line as a possible answer, by the rules of this session.
   package func reading(_ line: String) -> AnswerReader.Reading {
@@ -31,6 +36,7 @@ extension GuidedSession {
     if let answer = reading.words,
       !(isAsking && (line.isPlea || isFreeText))
     {
+      // An answer that was inferred from other words is confirmed first, or retyped if it is a number.
       if reading == .reworded(answer), sessionSettings.isInteractive {
         return reader.form == .number ? .unread(retryAdvice(after: text)) : offer(answer, reader)
       }
@@ -38,6 +44,7 @@ extension GuidedSession {
         AnswerReader.isLiteral(text, answer) && !wasFrozen || text == reader.form.written(answer)
       return .answer(isLiteral ? nil : reader.input(for: answer))
     }
+    // The line is no certain answer. If it was still an attempt, offer a likely one or ask again.
     guard !isAsking, !AnswerReader.isShrug(text), hasAnswerVerb || !handles(text) else {
       return nil
     }

@@ -2,12 +2,15 @@ import Answers
 import Console
 import Scoring
 
+/// Lets a learner control a session in everyday English or Chinese. A `Phrase` is a line split into
+/// normalized words, and the `PhraseList`s at the end of this file hold the known wordings.
 extension GuidedSession {
   /// Translates everyday words, such as "go back" or "ok", to a tutor command; nil if they are not
   /// one. The command is recorded instead of the words.
   func command(meantBy line: String) -> String? {
     let words: [String] = Phrase(line).words
     let core: [String] = Phrase(tokens: words).removing(courtesies).words
+    // `world.reader` is a simulated process that is reading the terminal, and so owns the line.
     guard !words.isEmpty, promptConsole.world.reader == nil else { return nil }
     if line == "back" {
       // With piped input, and while tracing a packet, `back` stays the debugger command that goes
@@ -16,6 +19,7 @@ extension GuidedSession {
         mode == .lesson && console.debugger.traceWalk == nil && !console.isElsewhere
       return isReading && sessionSettings.isInteractive ? "previous" : nil
     }
+    // `enter` is the input that has the effect of pressing Enter in this mode.
     let enter: String = mode == .lesson ? "next" : ""
     let command: String? =
       switch (core.isEmpty ? "ok" : phrases.first { $0.list.contains(core) }?.name, mode) {

@@ -14,7 +14,14 @@ package struct QuestionReply {
   package var titles: [String] = []
 }
 
+/// Implements `ask`, which answers a learner's question from the course. The driver calls it and
+/// shows the reply.
+///
+/// `openReader` is non-nil while the session waits for an answer to its own question, and
+/// `helpPolicy.question` is then the wording that a reply must not give away, if any. A plea is a
+/// call for help, such as "I'm stuck", and `guidance` repeats what the current step expects.
 extension GuidedSession {
+  /// The question in an `ask` line; nil if the line is something else.
   package func question(in line: String) -> String? {
     guard driverCommand(in: line)?.command == .ask, isAtShell || !expectsCommands,
       !promptConsole.has(command: "ask")
@@ -52,6 +59,7 @@ extension GuidedSession {
     if let verb = tutorVerb(askedFor: line.text) {
       return QuestionReply(spans: spans(in: language) { $0.describe(verb) })
     }
+    // Search the course. An entry for a command-line flag takes precedence.
     let search: CourseSearch = load(language)
     let query: SearchIndex.Query = search.index.query(line.text.narrowed)
     let policy: HelpPolicy = helpPolicy
@@ -82,12 +90,15 @@ extension GuidedSession {
       }
     case .nothing: reply.spans = spans(in: language) { $0.say(.note, Message.noAnswer) }
     }
+    // A question is vague if none of its terms is specific enough to identify a topic.
     let isVague: Bool = query.terms.allSatisfy { search.index.vocabulary.weight(of: $0) < 0.4 }
     // A statement, such as `my pod keeps crashing`, has no question kind but may still ask why.
     let asksWhy: Bool = query.kind == .why || query.kind == nil && query.terms.count > 1
     if asksWhy, policy.question == nil, let why = WhyResult(line, in: self, language),
       query.kind == .why || why.verdict != nil && reply.exit == 0
     {
+      // Run `why` itself if the question is about the learner's cluster, or if only `why` has an
+      // answer. Otherwise, append its finding to the search result.
       let isAboutCluster: Bool =
         isVague || why.verdict != nil && (!isAnswered || why.isNamed)
       if openReader == nil, query.kind == .why,

@@ -2,10 +2,14 @@ import Answers
 import Cluster
 import Console
 
+/// Recognizes keywords that were typed as if into a search engine, so that the tutor searches the
+/// course instead of running them. `name` is the line's first word. `tools` and `subjects` list
+/// programs that people also talk about, such as kubectl and helm.
 extension SentenceDetector {
   /// True for words that are neither a sentence nor a plausible command, such as
   /// `etcd backup command`, `split traffic by weight` and `kubeadm init 卡在拉镜像`.
   var isSearchPhrase: Bool {
+    // Shell syntax marks a command, but apostrophes in contractions and kubectl's `<none>` do not.
     let unquoted: String = words.filter { !Self.isContraction($0) }.joined(separator: " ")
     let plain: String = ["<none>", "<pending>", "<unknown>"].reduce(unquoted) {
       $0.replacing($1, with: "")
@@ -18,11 +22,13 @@ extension SentenceDetector {
       words.dropFirst().dropLast().contains { Self.connectives.contains([$0]) }
       || words.count > 3 && ["a", "an"].contains(words[1]) && words[2].count > 2
     let hasOptions: Bool = plain.contains("=") || words.contains { $0.hasPrefix("-") }
+    // An unknown first word begins a search, unless it is a typo or a real but unsimulated program.
     guard startsWithCommand else {
       if hasChineseWord || isProse && (words.count > 4 || !hasOptions) { return true }
       return words.count > 2 && !hasOptions && !resemblesCommand
         && MissingPrograms.limitation(onMachine: name) == nil
     }
+    // The line starts with a real command, so it takes stronger evidence not to run it.
     guard !hasOptions else { return false }
     if Self.verbs.contains([name]) { return isProse && words.count > 3 }
     guard Self.tools.contains([name]) || Self.subjects.contains([name]), !words.contains("echo")

@@ -64,6 +64,7 @@ package struct ScenarioDryRun {
     guard !Work(console).reaches(limit) else { return .tooMuchWork(at: stepName) }
     let report: StepScripts.Report = step.scripts.run(in: &console)
     findings += (report.notes + report.failures).map { (step.id, $0) }
+    // A limitation is a feature that is not simulated. Ignore those that report a user's mistake.
     let lacked: [Limitation] = report.limitations.filter { $0.mistake == nil }
     if let image = lacked.first(where: \.isAboutImage) {
       return .stops(at: stepName, need: image.subject)
@@ -119,6 +120,7 @@ package struct ScenarioDryRun {
       "\(command.line.squeezed.truncated(to: 80)) exits with \(console.exit): \(errors.squeezed.truncated(to: 200))"
     findings.append((step.id, Text(error, error)))
     need = need ?? downloads.cause(ofFailing: command.line)
+    // A missing command (127) is blamed on the setup script that could not install it, if any.
     return need == nil && console.exit == 127 ? setupNeed?.verdict : nil
   }
 

@@ -67,7 +67,7 @@ package struct Score: Hashable, Sendable {
 }
 
 extension StepResult {
-  /// The result in the form that transcripts and reports use.
+  /// The result in the form that transcripts and reports use, which counts thousandths of a point.
   var item: ScoredItem {
     var item = ScoredItem(id: id, kind: kind.rawValue, outcome: outcome, maximum: possible * 1000)
     item.attempts = attempts
@@ -85,14 +85,16 @@ extension StepResult {
     return switch state {
     case .open: .open
     case .right: .passed
-    // A wrong prediction still counts as passed.
+    // A prediction earns no points, so making one completes the step and is recorded as passed,
+    // even if it was wrong. Reports find wrong predictions by replaying the transcript.
     case .wrong: isWrongPrediction ? .passed : .failed
     case .skipped: .skipped
     case .unchecked: .unchecked
     }
   }
 
-  /// Copies the step's result from another version of the lesson.
+  /// Copies the step's result from another version of the lesson. A wrong prediction was recorded
+  /// as passed, so it becomes `right`, which changes no points.
   mutating func take(earlier item: ScoredItem) {
     switch item.outcome {
     case .open: return

@@ -8,7 +8,11 @@ import Messages
 import Resources
 import Snapshots
 
-/// Predictions and questions.
+/// Reads and grades the answers to a lesson's predictions and questions. `submit` offers each line
+/// to `takeAnswer` before it treats the line as a command.
+///
+/// `truth` is the correct answer. A question's experiment is the commands that demonstrate it, and
+/// a detour is free play or a look at an earlier pause, during which nothing is graded.
 extension Walkthrough {
   /// Handles a line as the answer to the open question. Returns false if it is not an attempt to
   /// answer.
@@ -79,10 +83,12 @@ extension Walkthrough {
   }
 
   private mutating func answer(_ words: [String], _ question: Question) {
+    // The share is the credit for the answer, in thousandths.
     let isRight = question.share(of: words, right: truth) == 1_000
     console.debugger.traceWalk = nil
     score.steps[index].attempts += 1
     score.steps[index].answer = words.joined(separator: ", ")
+    // A scored question allows three attempts, and a prediction only one.
     if step.kind == .question, !isRight, score.steps[index].attempts < 3 {
       let verdict = Verdict(form: question.form, given: words, right: [], isRight: false)
       page { $0.show(verdict, Text("Not quite.", "不对。")) }
@@ -147,6 +153,7 @@ extension Walkthrough {
   /// Runs the experiment from the step's initial state, whatever the learner has done since.
   private mutating func runExperiment() {
     guard let question = currentQuestion else { return }
+    // Reuse the result of `runExperimentAhead` if the learner has run no command in this step.
     if let saved = consoleAfterExperiment, lastLine.isEmpty,
       saved.sessionSettings == console.sessionSettings
     {
@@ -193,6 +200,7 @@ extension Console {
     guard world.journal.count >= before.journal.count,
       world.api.store.revision >= before.api.store.revision
     else { return true }
+    // A different event at the same index means that history was undone and then rewritten.
     if let last = before.journal.last, world.journal[before.journal.count - 1]?.id != last.id {
       return true
     }

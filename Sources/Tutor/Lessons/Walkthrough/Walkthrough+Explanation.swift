@@ -5,12 +5,15 @@ import LessonContent
 import Markdown
 import Messages
 
-/// Explains the result of a question that has just closed, for a learner who asks why.
+/// Explains the result of a question that has just closed, for a learner who asks why. The reply
+/// is built from named parts of the step's text, such as `explain` and `wrong b`. `preview` renders
+/// it on a copy of the session, so the assignments to `truth` are discarded.
 extension Walkthrough {
   package var isQuestionClosed: Bool { closedQuestion != nil }
 
   package var closedQuestionExplanation: [Span]? {
     guard let closed = closedQuestion, !hidesSolution, !isOnDetour, !isLookingBack,
+      // If the pause asks the learner to run `why`, the real command must run.
       currentPause?.inspection?.command.hasPrefix("why") != true,
       // After the learner has changed something, `why` is about that.
       pastPauses.last.map({ !console.differs(from: $0.console) }) ?? true
@@ -23,14 +26,17 @@ extension Walkthrough {
       lesson.say(.emphasis, Text("The answer is \(result)", "答案是 \(result)"))
       lesson.page { $0.show(explanation, values) }
       if let answer = closed.answer, !feedback.isEmpty {
+        // `truthText` formats whatever is in `truth`, here the learner's own answer.
         lesson.truth = answer
         let choice: String = lesson.truthText(in: asked)
         lesson.page { $0.blank() }
         lesson.say(.emphasis, Text("You answered \(choice)", "你的回答是 \(choice)"))
         lesson.page { $0.show(feedback, values) }
       }
-      let named: [String] = explanation.flatMap(\.inlines).map(\.words)
-      guard let command = observation(of: closed), currentPause == nil || !named.contains(command)
+      // At a pause, do not repeat a command that the explanation already names.
+      let mentioned: [String] = explanation.flatMap(\.inlines).map(\.words)
+      guard let command = observation(of: closed),
+        currentPause == nil || !mentioned.contains(command)
       else { return }
       lesson.say(.note, Text("To see it yourself:", "可以自己查看："))
       lesson.page { $0.commandLine(command) }

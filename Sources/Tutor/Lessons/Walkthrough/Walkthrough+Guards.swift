@@ -3,7 +3,9 @@ import Judging
 import LessonContent
 import Timeline
 
-/// The shared guards of a task, which are tested once all of its goals are met.
+/// Tests a task's shared guards: general requirements, such as breaking nothing else, that reject a
+/// shortcut even though it meets the task's goals. They are tested once all the goals are met.
+/// A `DeferredConsole` builds its world only when a guard needs it.
 extension Walkthrough {
   /// True while the value that a goal expects would give away a solution or a cause.
   var hidesExpectedValues: Bool { hidesSolution || step.isDiagnosis }
@@ -12,6 +14,7 @@ extension Walkthrough {
   /// effects are intended.
   func sharedGuards(of task: Task) -> SharedGuards? {
     guard task.policy.isGuarded, !task.solution.isEmpty else { return nil }
+    // The step's starting state as the author intended it, without the learner's earlier changes.
     let intended = DeferredConsole { [lesson, index, console] in
       var start: Console = lesson.steps[index].setUp(lesson.console(at: index, like: console))
       _ = lesson.steps[index].scripts.run(in: &start)

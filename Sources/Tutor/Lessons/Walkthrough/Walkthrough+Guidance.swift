@@ -4,7 +4,11 @@ import LessonContent
 import Messages
 import Snapshots
 
-/// Guidance after an unknown command, which may have been an answer or a misspelled lesson verb.
+/// Guidance for a line that may have been meant as an answer or as a tutor command.
+///
+/// `isElsewhere` is true away from the learner's own shell, as in an SSH session. A detour is free
+/// play or a look at an earlier pause. An inspection is a command that a pause asks the learner to
+/// run.
 extension Walkthrough {
   /// Suggests a tutor command that an unknown command resembles, or says that no question is open.
   mutating func guide(after line: String) {
@@ -22,6 +26,7 @@ extension Walkthrough {
   /// Replies to an answer that is typed where a command is expected: in a task, at an inspection,
   /// or after a verdict.
   package func reply(toStrayAnswer line: SentenceDetector) -> PromptReply? {
+    // Right after a verdict, `b` or `c` is probably a second guess, not `back` or `continue`.
     if !isOnDetour, !console.isElsewhere, phase == .over,
       [.predict, .question].contains(step.kind),
       console.settings.isTerminal, !isInPast, console.debugger.traceWalk == nil,
@@ -51,8 +56,11 @@ extension Walkthrough {
     if !value.isEmpty, typed.contains(value) || isLastWordOfValue {
       return .command("skip", note: Text("This command checks that:", "用这条命令来验证："))
     }
-    return isName && !line.startsWithCommand && !line.resemblesCommand
-      && glossary.terms(named: line.text).isEmpty ? .help(preview { $0.sayInstructions() }) : nil
+    // Repeat the instructions after a single word that is neither a command nor a glossary term.
+    guard isName, !line.startsWithCommand, !line.resemblesCommand,
+      glossary.terms(named: line.text).isEmpty
+    else { return nil }
+    return .help(preview { $0.sayInstructions() })
   }
 
   private func isLikeAnswer(_ line: String) -> Bool {

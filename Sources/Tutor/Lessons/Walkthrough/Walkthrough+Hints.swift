@@ -5,7 +5,9 @@ import Messages
 import Scoring
 import Why
 
-/// Hints, and what they cost.
+/// Hints, and what they cost. A hint with a `when` condition addresses a specific mistake, and one
+/// without is general. `hidesSolution` is true while a teacher withholds solutions, and
+/// `isPracticing` while the learner repeats a task that is already solved.
 extension Walkthrough {
   /// Handles `hint`. It is free if the task only needs time to pass.
   mutating func hint() {
@@ -42,11 +44,13 @@ extension Walkthrough {
     }
     let general: [Task.Hint] = task.hints.filter(\.when.isEmpty)
     let relevant: [Task.Hint] = (matchingHint(of: task).map { [$0] } ?? []) + general
+    // Only transcripts from before 0.6.0 replay with this rule.
     if rules.chargesEveryHint { return showChargedHint(task, relevant) }
     let unseen: [Task.Hint] = relevant.filter { !score.steps[index].seenHints.contains($0.id) }
     if let hint = unseen.first(where: \.isFree) ?? unseen.first {
       return show(hint: hint, cost: hint.isFree ? Self.free : charge())
     }
+    // Every hint has been shown, so only the solution is left.
     if hidesSolution {
       for hint in relevant { show(hint: hint, cost: Self.repeated) }
       return say(.note, .noMoreHints)
@@ -55,6 +59,7 @@ extension Walkthrough {
     guard settings.isInteractive, !hasSeenSolution else { return showSolutionAsHint(task) }
     for hint in relevant { show(hint: hint, cost: Self.repeated) }
     confirmation = .solutionAsHint
+    // Charge a copy, to quote the cost before the learner agrees to it.
     var trial: Walkthrough = self
     let cost: Text = trial.charge()
     page { $0.blank() }

@@ -2,8 +2,11 @@ import Console
 import LessonContent
 import Narration
 
-/// Walks that follow a packet. The trace runs on a copy of the world, and pauses at the hops that
-/// the lesson names.
+/// Walks (steps that run a command and pause along the way) that follow a packet. The trace runs on
+/// a copy of the world, and pauses at the hops that the lesson names.
+///
+/// A `TraceWalk` is a cursor over the packet's hops, and `walkState.hop` is the hop of the current
+/// pause. `go(to: [], from: hop)` names no words to match, so it moves to that very hop.
 extension Walkthrough {
   /// Advances to the next hop that matches all the words, and pauses there.
   mutating func goTo(hop words: [String], _ pause: Int, _ walk: Walk) {

@@ -5,7 +5,11 @@ import Messages
 import Snapshots
 import Typography
 
-/// The output of a lesson's own commands, which a pause can interrupt.
+/// Prints the output of the commands that a lesson runs for the learner.
+///
+/// A walk is a step that pauses such a command midway, so its output can span several screens.
+/// `walkState.earlyLines` holds the lines that were shown ahead of time and must not be repeated.
+/// `pendingSpans` is the lesson's output buffer.
 extension Walkthrough {
   /// A command's output as consecutive pieces of standard output and standard error.
   private typealias Output = [(isError: Bool, text: String)]
@@ -27,6 +31,7 @@ extension Walkthrough {
     }
     let start: Int = pendingSpans.count
     show(output: unseen)
+    // Tag the text with its structured form, which a web page renders instead.
     if printed.count == 1, let passage = Passage(printed[0]) {
       pendingSpans.mark(from: start, as: passage)
     }
@@ -49,6 +54,7 @@ extension Walkthrough {
   }
 
   private mutating func show(output: Output) {
+    // If the command line was on an earlier screen, say which command this output belongs to.
     if !output.isEmpty, currentPause != nil,
       !pendingSpans.contains(where: { $0.style == .command }),
       let walk = currentWalk,

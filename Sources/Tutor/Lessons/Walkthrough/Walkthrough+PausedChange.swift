@@ -6,6 +6,10 @@ import Pictures
 import Simulation
 import Timeline
 
+/// Tells pictures and the web page which change a walk has paused at.
+///
+/// A walk is a step that runs a command and pauses at the events that the lesson names. One event
+/// can make several visible changes, and `walkState.position` identifies the event and the change.
 extension Walkthrough {
   /// True if the timeline is at the event of a walk's pause.
   var isAtPause: Bool {
@@ -38,6 +42,7 @@ extension Walkthrough {
   /// The index of the change that the pause is about, among an event's changes; nil if there are
   /// none.
   func pausedIndex(in changes: [VisibleChange], _ pattern: EventPattern) -> Int? {
+    // The index is `.max` if the pause matched the event as a whole.
     if changes.indices.contains(walkState.position.change) { return walkState.position.change }
     return changes.firstIndex { pattern.matches($0, console.world) } ?? changes.indices.first
   }

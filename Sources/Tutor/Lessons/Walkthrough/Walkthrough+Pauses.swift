@@ -8,7 +8,9 @@ import Scoring
 import Snapshots
 import Timeline
 
-/// The learner's actions at a walk's pause: predicting the next change, or inspecting the state.
+/// The learner's actions at a pause of a walk, which is a step that runs a command and stops at the
+/// changes that the lesson names. A pause can ask for a prediction, which is judged at the next
+/// pause, or for an inspection, which is a command that shows the state. Neither earns points.
 extension Walkthrough {
   package var currentPause: Walk.Pause? {
     if case .paused(let pause) = phase { currentWalk?.pauses[pause] } else { nil }
@@ -64,6 +66,7 @@ extension Walkthrough {
     walkState.isWaiting = false
     walkState.guess = WalkState.Guess(
       pause: pause, words: words, from: walkState.position, outputIndex: pendingSpans.count)
+    // If the learner has rewound to look around, return to the pause before continuing.
     if let stop = walkState.stop, console.timeline.branchIndex == stop.branch,
       console.timeline.position < stop.position
     {
@@ -81,12 +84,14 @@ extension Walkthrough {
     if prediction.next.isEmpty {
       truth = prediction.question.right(after: console, firstEvent: guess.from.event + 1)
     } else {
+      // Each choice names an event, and the correct choice is the one that happened first.
       let positions: [(letter: String, position: WalkState.Position)] = prediction.next.compactMap {
         choice in position(of: choice.event, after: guess.from).map { (choice.letter, $0) }
       }
       truth = positions.min { $0.position < $1.position }.map { [$0.letter] } ?? []
     }
     guard !truth.isEmpty else { return }
+    // Insert the verdict directly after the answer, before the output that has followed it.
     let later: [Span] = Array(pendingSpans.dropFirst(guess.outputIndex))
     pendingSpans.removeLast(later.count)
     defer { pendingSpans += later }

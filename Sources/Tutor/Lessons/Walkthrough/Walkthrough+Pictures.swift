@@ -12,7 +12,11 @@ extension Walkthrough {
   package var itemIndex: Int { shownPause.map { pastPauses[$0].index } ?? index }
 }
 
-// The picture of the step or the pause on the screen.
+/// Chooses what to draw for the step or the pause on the screen, in a terminal or a web page.
+///
+/// A `Framing` is the author's list of subjects to draw; a step's `result` is its framing for after
+/// it is done. A `Focus` adds what is known only at run time, such as the requests that were sent.
+/// `shownPause` is set while `previous` shows an earlier screen from `pastPauses`.
 extension Walkthrough {
   /// The pause on the screen: an earlier one after `previous`.
   package var shownWalkPause: Walk.Pause? {
@@ -47,6 +51,7 @@ extension Walkthrough {
     focus.traffic = []
     focus.commands = []
     guard showsResult || shownWalkPause != nil else { return focus }
+    // Find the screen that is shown and the one before it; the requests between them count.
     let shown: StepPhase = shownPause.map { pastPauses[$0].phase } ?? phase
     let screens: [PastPause] = pastPauses.filter { $0.index == itemIndex }
     let last: PastPause? = screens.prefix { $0.phase != shown }.last
@@ -59,6 +64,7 @@ extension Walkthrough {
     let isNamed: Bool = focus.framing?.namesTraffic == true
     let hasPath: Bool = focus.framing?.subjects.contains(where: \.sendsRequest) == true
     let hasOwnResult: Bool = showsResult && (step.result != nil || step.hasTextResult)
+    // Unless the author asked for traffic, add it only to an answer with no picture of its own.
     guard isNamed || isAnswer && !hasPath && !hasOwnResult else { return focus }
     let start: TrafficMark =
       experimentStarts[itemIndex] ?? (last?.console ?? consoleAtStepStart).snapshot.trafficMark
@@ -100,12 +106,14 @@ extension Walkthrough {
   package var focus: Focus {
     guard !isOnDetour || shownPause != nil else { return Focus() }
     let step: Step = lesson.steps[itemIndex]
+    // Prefer the framing of the result or the pause, then the step's, then a finished walk's last.
     let last: Framing? = phase == .over && shownPause == nil ? step.walkPauses.last?.framing : nil
     let specific: Framing? = showsResult ? step.result : shownWalkPause?.framing
     var focus: Focus = withTraffic(Focus(specific ?? step.framing ?? last), of: step)
     focus.goals = goals
     focus.stage.hidesCauses = isDiagnosing
     focus.stage.hasOpenTask = step.kind == .task && !showsResult
+    // The stage is the set of subjects that a web page draws for this step.
     let stage: [Framing.Subject] = lesson.stage(ofStep: itemIndex)
     focus.stage.subjects = stage.isEmpty && focus.framing == nil ? nil : stage
     guard shownPause == nil, isAtPause else { return focus }
@@ -120,6 +128,8 @@ extension Walkthrough {
     let step: Step = lesson.steps[itemIndex]
     let pause: Walk.Pause? = shownWalkPause
     let isPacket: Bool = (pause?.scene ?? lesson.scene(ofStep: itemIndex)) == .packet
+    // In order of precedence: a declared stage (except in a packet scene), the pause's scene, a
+    // picture specific to this screen, the step's scene, and any other picture.
     if !isPacket, lesson.declaredStage(ofStep: itemIndex) != nil { return .focus }
     if let scene = pause?.scene { return scene }
     let focus: Focus = focus

@@ -61,7 +61,9 @@ extension Walkthrough {
     guard shownPause != nil || !isOnDetour && !isVisiting else {
       return refuse(Message("Type `return` first to go back to the lesson.", "请先输入 `return` 回到课程。"))
     }
-    let target = (shownPause ?? pastPauses.count - (phase == .complete ? 0 : 1)) - 1
+    // The last entry is the current screen, except after the lesson is complete.
+    let current: Int = shownPause ?? pastPauses.count - (phase == .complete ? 0 : 1)
+    let target: Int = current - 1
     guard target >= 0 else { return say(.note, Text("(This is the first pause.)", "（前面没有内容了。）")) }
     show(pastPause: target)
   }

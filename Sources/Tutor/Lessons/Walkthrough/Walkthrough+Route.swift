@@ -1,7 +1,11 @@
 import LessonContent
 import Scoring
 
-/// The order in which steps are taken, for work that began in another revision of the lesson.
+/// Resumes or replays work that began in another revision of the lesson, whose steps may have been
+/// added, removed or reordered since.
+///
+/// `route.steps` lists the indices of the steps to take, in order. A visit is a temporary return to
+/// an earlier step, and `keptScore` is the score that counts during one.
 extension Walkthrough {
   /// The step that input belongs to; a visit to an earlier step does not change it.
   package var stepID: String? { lesson.steps[homeIndex].id }
@@ -86,6 +90,7 @@ extension StepResult {
     take(earlier: item)
     attempts = item.attempts
     hints = item.hints
+    // An `earlier` outcome was imported without a replay, so it still earns no points.
     guard item.outcome != .open, item.outcome != .earlier else { return }
     isEarlier = false
     if item.maximum > 0 {

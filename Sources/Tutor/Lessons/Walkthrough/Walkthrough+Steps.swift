@@ -9,7 +9,11 @@ import Scoring
 import Snapshots
 import Timeline
 
-/// Moves from step to step.
+/// Moves a lesson from step to step, prepares each step's world, and tells the learner what to do.
+///
+/// `phase` is the progress within the current step. A walk is a step that runs a command and pauses
+/// at chosen events. `route` is the order of the steps, which differs from the lesson's when work
+/// is resumed from another revision. A headless session replays for a grade and prints nothing.
 extension Walkthrough {
   package var currentWalk: Walk? { if case .walk(let walk) = step.content { walk } else { nil } }
   var currentTask: Task? { if case .task(let task) = step.content { task } else { nil } }
@@ -91,6 +95,7 @@ extension Walkthrough {
     let isPresolved =
       route.isRecorded && currentTask?.script == nil
       && currentTask?.checks.allHold(in: scene) == true
+    // `needs` and `claims` are the checks that the step's commands and text rely on.
     if !isUntouched, isPresolved || !(step.needs + step.claims).allHold(in: scene) {
       restoreConsole(to: lesson.console(at: stepIndex, like: console))
       report = setUp()

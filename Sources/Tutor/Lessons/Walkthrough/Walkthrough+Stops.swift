@@ -6,7 +6,11 @@ import Pictures
 import Snapshots
 import Typography
 
-// The screen at a walk's pause.
+/// Prints the screen at a pause of a walk, which is a step that runs a command and stops at chosen
+/// events or at the hops of a packet.
+///
+/// `focus` says what to draw, and `Illustrator` turns it into cards, the units of a text picture.
+/// `pendingSpans` is the lesson's output buffer.
 extension Walkthrough {
   /// A screen has 24 rows, and one is the prompt.
   static let screenRows: Int = 23
@@ -24,6 +28,7 @@ extension Walkthrough {
     show(part: "pause " + pause.id)
     sayInstructions()
     guard hasCards else { return }
+    // The text was printed first to measure it. Now insert the picture above it.
     let used: Int = pendingSpans.map(\.text).joined().drop { $0 == "\n" }.count { $0 == "\n" }
     let text: TintedText = picture.text(rows: max(4, Self.screenRows - used - 1))
     let later: [Span] = Array(pendingSpans.dropFirst(pictureIndex))

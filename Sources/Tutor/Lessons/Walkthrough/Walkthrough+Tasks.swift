@@ -7,12 +7,16 @@ import Simulation
 import Timeline
 
 /// Tasks, which are judged by the state of the world rather than by the commands that were typed.
+///
+/// A task has goals or a verify script. Its `guards` are general requirements, such as breaking
+/// nothing else. `scene` is the context in which checks run. A `rules` flag is false only when an
+/// older transcript is replayed.
 extension Walkthrough {
   /// Runs after each console line. Finishes the task if it is solved, and otherwise looks for an
   /// automatic hint.
   mutating func judge(after line: String) {
     guard let task = currentTask, phase == .working, !isOnDetour else { return }
-    // A read-only line cannot satisfy a guard.
+    // If a guard failed at this same timeline position, the line changed nothing and it still fails.
     guard !guards.areViolated(at: console.timeline.position) else { return }
     var cache: Check.OutputCache = [:]
     func hold(_ checks: [Check], in scene: Check.Scene) -> Bool {
@@ -40,6 +44,7 @@ extension Walkthrough {
     // the cached output does not apply.
     if console.isAwayFromHome { cache = [:] }
     var isExplained: Bool = false
+    // Find a hint that appears automatically (`isPrompt`), applies now and has not appeared yet.
     let found = task.hints.first { hint in
       guard hint.isPrompt, !hint.when.isEmpty, hold(hint.when, in: scene) else { return false }
       if hints.appearedUnasked(hint.id) {
@@ -180,6 +185,7 @@ extension Walkthrough {
         show(line, staysOnMachine: !isFirst && rules.skipFollowsSSH)
         isFirst = false
       }
+      // Present the commands of a file edit as the edit itself, instead of their output.
       guard case .edit = part else { continue }
       pendingSpans.removeSubrange(start...)
       page { $0.show(part) }

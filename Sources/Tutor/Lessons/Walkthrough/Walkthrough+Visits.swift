@@ -3,6 +3,9 @@ import Messages
 import Scoring
 
 /// The `visit` command, which reopens an earlier step, or each step with a wrong prediction.
+///
+/// `visit.savedLesson` is a copy of the whole session from before the visit, which `return`
+/// restores. A `rules` flag is false only when an older transcript is replayed.
 extension Walkthrough {
   var isVisiting: Bool { visit != nil }
 

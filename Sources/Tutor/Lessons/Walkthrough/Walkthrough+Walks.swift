@@ -8,6 +8,10 @@ import Narration
 import Timeline
 
 /// Walks: steps that run commands, and stop simulated time at the changes that the lesson names.
+///
+/// A walk's `run` lines start it, and its `then` lines run one by one while a pause's event has not
+/// happened. `console.debugger.pause` acts as a breakpoint, and is cleared when it is hit.
+/// `walkState.stop` records the timeline position of the last pause, because the learner may rewind.
 extension Walkthrough {
   mutating func beginWalk() {
     guard let walk = currentWalk, let last = walk.run.last else { return }

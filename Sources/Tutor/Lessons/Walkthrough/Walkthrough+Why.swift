@@ -7,7 +7,11 @@ import Messages
 import Snapshots
 import Why
 
-/// Supplies `why` with the state of an open task.
+/// Supplies `why` with the state of an open task: what is still missing, and why.
+///
+/// A guard is a general requirement, such as breaking nothing else. The answer says less while a
+/// teacher withholds solutions (`hidesSolution`), and in a task whose point is to find the cause
+/// (`isDiagnosing`). Observations are read-only commands to suggest to the learner.
 extension Walkthrough {
   /// The first unmet goal or violated guard, with its cause and the commands that show it; nil
   /// outside a task.
@@ -40,6 +44,7 @@ extension Walkthrough {
     }
     let probes: [String] = (differences.map(\.subject) + objects).flatMap(\.observations)
     guard !hidesSolution || isDiagnosing else { return goal }
+    // Prefer the cause of a failing check, and fall back to a problem with an object that it names.
     goal.cause =
       unmet.lazy.compactMap { judgment.scene.cause(ofFailing: task.goals[$0].checks)?.answer }.first
     for case .object(let name) in objects where goal.cause == nil {
@@ -118,6 +123,7 @@ extension Difference.Subject {
   fileprivate var observations: [String] {
     switch self {
     case .object(let reference):
+      // The reference is `NAMESPACE:OBJECT` or just `OBJECT`. The default namespace needs no `-n`.
       let parts: [Substring] = reference.split(separator: ":", maxSplits: 1).filter {
         $0 != "default"
       }
@@ -126,6 +132,7 @@ extension Difference.Subject {
       return ["kubectl get " + selection.kind + (selection.namespace == "default" ? "" : " -A")]
     case .command(let line) where line.isReadableAsGoal && !line.contains(where: ";&$".contains):
       let words: [Substring] = line.split(separator: " ")
+      // For `on MACHINE ping ADDRESS`, also suggest tracing the packet.
       let isPing: Bool = words.count > 3 && words[0] == "on" && words[2] == "ping"
       return [line] + (isPing ? ["trace --list \(words[1]) \(words[words.count - 1])"] : [])
     default: return []

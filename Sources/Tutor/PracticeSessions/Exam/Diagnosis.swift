@@ -3,7 +3,8 @@ import Judging
 import LessonContent
 import Tree
 
-/// Why the cluster that a candidate left fails one of a task's marks.
+/// Why the cluster that a candidate left fails one of a task's marks (its graded requirements). The
+/// exam's report shows it.
 struct Diagnosis: Sendable {
   /// The mark's index in the task.
   let mark: Int
@@ -18,6 +19,7 @@ extension ExamTask {
   ///
   /// - Parameter earned: whether each mark was earned.
   func diagnoses(of earned: [Bool], in console: Console) -> [Diagnosis] {
+    // A scene is the context in which checks run. Guards, which only have to stay true, are skipped.
     let scene = Check.Scene(console.atRestWithHistory)
     var found: [Diagnosis] = []
     for (index, mark) in assignment.marks.enumerated() where !earned[index] && !mark.isGuard {

@@ -9,6 +9,9 @@ import Simulation
 
 /// Cluster time follows the exam's clock: before a command runs, the task's cluster catches up with
 /// the time since its last command. Only recorded times count, so a replay is identical.
+///
+/// `stage` holds the open task's console and the exam's output. `stage.rules` selects the behavior
+/// of the release that recorded a transcript; in a new exam, the flags used here are all true.
 extension Exam {
   /// One task's cluster clock.
   struct ClusterClock: Sendable {
@@ -67,6 +70,7 @@ extension Exam {
   /// Schedules a command to run after the cluster has caught up. The gap is at least one second,
   /// even for input from a file.
   mutating func schedule(_ line: String) {
+    // In transcripts from before 0.5.0, clusters do not follow the clock.
     guard let total = examStatus?.clusterSeconds else { return stage.begin(line) }
     let limit = total < Self.allowance ? Self.longestGap : Self.lateGap
     let gap = min(max(1, seconds(since: clocks[current])), limit)
@@ -79,6 +83,8 @@ extension Exam {
 
   package var rounds: Int { waitRounds + (wait == nil ? stage.foreground.rounds : 0) }
 
+  /// Runs a batch of events: first those of the catch-up, and then those of the command. Starting
+  /// the command counts as one round.
   package mutating func advance(events limit: Int) -> Advance {
     guard let wait else { return stage.advance(events: limit) }
     let allowed: Int = min(limit, Self.maximumEvents - 1 - waitRounds)

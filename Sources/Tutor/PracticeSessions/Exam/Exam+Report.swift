@@ -6,7 +6,11 @@ import Messages
 import Scoring
 import Tree
 
-/// The report at the end of an exam.
+/// The report at the end of an exam, as text, as a `Scorecard` for a web page, and as JSON.
+///
+/// A mark is one graded requirement of a task, and a guard is a requirement that must stay true.
+/// A `share` is the credit earned, in thousandths. `stage` collects the output. A task whose clock
+/// has `waited == 0` has had no command.
 extension Exam {
   package var verdict: Text {
     let word: Text = hasPassed ? Text("Passed", "通过") : Text("Not passed", "未通过")

@@ -5,6 +5,8 @@ import Scoring
 import Simulation
 import Tree
 
+/// Chooses the tasks of a practice exam from the course's bank of tasks (`Practice`). A `Curriculum`
+/// describes an exam such as the CKA, either as weighted domains or as a plain list of topics.
 extension Practice {
   /// The first of the topics that names an exam with weighted domains.
   package func curriculum(among topics: [String]) -> Curriculum? {
@@ -50,6 +52,7 @@ extension Practice {
     guard !pools.contains([]) else { return nil }
     var random = Random(seed: seed).derived(3)
     let history: ExamHistory = history ?? ExamHistory()
+    // With a history, shuffle each pool, order it by past results, and draw from its front.
     if !history.isEmpty {
       pools = pools.map { pool in
         history.ordered(pool.map { (random.next(), $0) }.sorted(by: <).map(\.1))

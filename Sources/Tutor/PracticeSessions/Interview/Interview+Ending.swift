@@ -3,6 +3,11 @@ import Lessons
 import Messages
 import Scoring
 
+/// The report at the end of a mock interview, as text and as a `Scorecard` for a web page.
+///
+/// After each question, the learner ticks the key points that they covered (the self-assessment).
+/// With `marking == .followUps`, only the multiple-choice follow-ups earn points; otherwise the
+/// self-assessment does. `stage` collects the output.
 extension Interview {
   /// An answer is weak below this score, in thousandths.
   private static let weakThreshold: Int = 700

@@ -6,6 +6,11 @@ import Messages
 import Scoring
 import Tree
 
+/// The self-assessment: after answering in their own words, the learner sees a sample answer and
+/// selects the key points that they covered.
+///
+/// `typed` (the answer) and `proposed` (the points that a keyword match found in it) are empty except
+/// with `Marking.keywords`. `stage` collects the output.
 extension Interview {
   /// How an answer is scored. A transcript's setup records it.
   package enum Marking: String, Sendable {

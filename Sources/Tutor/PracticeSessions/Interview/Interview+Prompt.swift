@@ -4,6 +4,9 @@ import Lessons
 import Markdown
 import Scoring
 
+/// What a mock interview's prompt accepts and shows in each phase: its guidance, a web page's buttons
+/// and step bar, and what `ask` must not reveal. In `choosing`, a multiple-choice follow-up is open;
+/// in `over`, the question is finished and the learner may run commands.
 extension Interview: GuidedSession {
   package var shortPrompt: String {
     promptConsole.promptElsewhere ?? (phase == .over ? "$ " : "> ")
@@ -49,7 +52,11 @@ extension Interview {
       if index < results.count { sum.outcome = sum.score == sum.maximum ? .passed : .failed }
       if sum.score == 0, parts.last?.outcome == .skipped { sum.outcome = .skipped }
       let title: String = asked.ask.inlines(in: language).map(\.words).joined()
-      return (index > itemIndex ? "" : title, sum, index == itemIndex && !isComplete, "", nil)
+      // The questions that have not been asked yet stay hidden.
+      return (
+        title: index > itemIndex ? "" : title, result: sum,
+        isCurrent: index == itemIndex && !isComplete, line: "", part: nil
+      )
     }
   }
 }

@@ -4,6 +4,12 @@ import Lessons
 import Messages
 import Scoring
 
+/// A mock interview's commands, and the flow from one question to the next.
+///
+/// A question goes through these phases: `asking` (the learner's own answer), `choosing` and
+/// `reviewing` (multiple-choice follow-ups and their answers), `ticking` (selecting the key points
+/// covered), `following` (an unscored follow-up) and `over`. Unless `asksFollowUpsFirst`, `ticking`
+/// precedes `choosing`. `stage` holds the console and the output.
 extension Interview {
   private typealias Row = CommandTable<Interview>.Row
 

@@ -10,6 +10,10 @@ import Tree
 import Typography
 
 /// Asks questions, grades answers and shows explanations.
+///
+/// `stage` holds the console and the output, and `beginning` is the console as the question began.
+/// `recap` keeps the question and its result for showing again. Shares and scores are in
+/// thousandths. A mark is one graded requirement of a hands-on task.
 extension Quiz {
   // MARK: Asking
 
@@ -124,6 +128,7 @@ extension Quiz {
     var stageBeforeSolution: PracticeContext? = stage.withholdsSolutions ? stage : nil
     stageBeforeSolution?.page { $0.show(verdict.withoutTruth, remark) }
     stage.page { $0.show(verdict, remark, truth: Text("The answer is \(truth).", "答案是 \(truth)。")) }
+    // Only a question that was imported from another tool's format has a key.
     if let answer, question.key != nil {
       showImportedFeedback(answer)
     } else if let answer, share < 1_000 {

@@ -7,6 +7,11 @@ import Lessons
 import Messages
 import Why
 
+/// A quiz's commands, and how a line is told apart from an answer.
+///
+/// A `ControlWord` is a word such as `skip` that has a meaning in every kind of session. `stage`
+/// holds the console and the output; `stage.pending` is non-nil until the question's world is built.
+/// `beginning` is the console as the question began.
 extension Quiz {
   private typealias Row = CommandTable<Quiz>.Row
 
@@ -116,6 +121,7 @@ extension Quiz {
       hints += 1
       return stage.show(question.hints[hints - 1])
     }
+    // After the author's hints come generated ones. A fourth hint would leave no points to earn.
     guard hints < 3, let clue = clue(hints - question.hints.count) else {
       if stage.withholdsSolutions { return stage.say(.hint, .noMoreHints) }
       let hasWorld = question.world != nil

@@ -33,6 +33,7 @@ package struct Resumption {
   /// Returns nil if the session cannot be continued.
   package init?(_ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language) {
     let transcript = attempt.transcript
+    // Only the last part is replayed, on the edition (version of the course) that it continues on.
     guard let part = transcript.parts.last,
       let current = try? factory.edition(continuing: part.start, isUntouched: attempt.isUntouched),
       var start = try? factory.identified(part.start, on: current),
@@ -67,6 +68,7 @@ package struct Resumption {
     progress.finish()
     session = replay.session
     deferredFiles = replay.deferredFiles
+    // If the replay does not reproduce the recorded points, a lesson restarts and keeps them.
     if start.kind == "lesson", wasInterrupted || !session.items.hasSamePoints(as: transcript.items)
     {
       start.carried = transcript.items

@@ -7,6 +7,9 @@ import Messages
 import Scoring
 
 /// Runs each `DriverCommand`: a command that needs I/O, so the session cannot run it itself.
+///
+/// `session.isElsewhere` is true away from the session's own prompt, as in a container's shell.
+/// A mode that `takesSentences` accepts prose as an answer, and an exam `isRestricted`.
 extension SessionDriver {
   /// Runs the driver's command in a line and returns its exit code; nil if the line is for the session.
   ///

@@ -8,6 +8,9 @@ import Narration
 
 /// Classifies input from the prompt as a driver command, a reply to the driver's question, a
 /// question for the tutor, or a line for the session.
+///
+/// `question` is what the driver itself has asked, if anything, and `take` submits and records a
+/// line. `playbackPosition` is set while a viewer types at a pause of `kubestep play`.
 extension SessionDriver {
   package enum Input {
     case line(String)
@@ -36,6 +39,7 @@ extension SessionDriver {
       if !isInManifest { dispatch(line) }
     case (nil, .interrupt(isLineEmpty: true)): if let line = session.lineForInterrupt { take(line) }
     case (_, .interrupt): break
+    // Ctrl-D in reply to the driver's question quits without asking again.
     case (_?, .end) where !isNested: ending = .endOfInput
     case (_, .end):
       guard isNested, isLiveInput else { return leave(.endOfInput) }
@@ -117,6 +121,7 @@ extension SessionDriver {
       return ending = .player(command)
     }
     guard runCommand(in: line) == nil else { return }
+    // Let the session interpret the learner's own words. Nil means an ordinary command line.
     switch isScript ? nil : session.reply(to: line, builtIn: CourseFiles.builtInGlossary) {
     case .question?: ask(line.trimmed, typed: line)
     case .help(let spans)?: spans.forEach(frontEnd.show)
@@ -152,6 +157,7 @@ extension SessionDriver {
             "这里的 `view` 用于打开实时视图，`view off` 用于关闭。查看文件请用 cat 或 vi。"), .error)
       }
     }
+    // After the first rewind, explain how to return.
     guard session.isInPast, !hasExplainedPast, !isScript else { return }
     hasExplainedPast = true
     say(

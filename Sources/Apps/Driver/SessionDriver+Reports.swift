@@ -37,6 +37,7 @@ extension SessionDriver {
       return nil
     }
     let summary: Screen? = isFull ? nil : screen
+    // In a lesson or a quiz, `progress` also shows the session's own score.
     let hasScore: Bool =
       (isFull || ControlWord.find(line) != nil) && [.lesson, .quiz].contains(session.mode)
     let lesson: Lesson? =
@@ -45,6 +46,7 @@ extension SessionDriver {
     if hasScore, lesson == nil { take(isFull ? "progress" : line) }
     do {
       var report: ProgressReport = try progressReport(session.language, names.first)
+      // The browser shows no kubestep command-line options.
       if frontEnd.isStateless { report.options = [] }
       if !names.isEmpty { follow(report) }
       if let summary, let lesson {

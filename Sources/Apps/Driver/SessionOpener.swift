@@ -12,6 +12,8 @@ import TranscriptFormat
 
 /// Begins and resumes sessions for every front end. All rules about attempts are here.
 ///
+/// An attempt is one saved transcript of a piece of work. The stateless front end is the browser's.
+///
 /// | | Strict: an assignment, or a stateless front end | Lesson | Other practice |
 /// |---|---|---|---|
 /// | An attempt without input | Is kept and resumed | Is removed | Is removed |
@@ -115,6 +117,7 @@ package struct SessionOpener<Front: FrontEnd> {
       }
     }
     let opened: Opened = try begin(restart: .requested)
+    // Delete the previous attempt if it has no input and no other window holds its lock.
     if assignment == nil, let last, last.isUntouched,
       let file = try? FileDescriptor.open(last.path), file.lock()
     {

@@ -7,6 +7,11 @@ import Scoring
 import TranscriptFormat
 import Tree
 
+/// The part of `kubestep progress` that recommends what to do next.
+///
+/// `track` is the learner's chosen sequence of lessons, and `overview.last` is the lesson that they
+/// worked on last. The tasks and questions in `closed` must not be recommended. `tr` picks the
+/// English or the Chinese text.
 extension ProgressReport {
   /// An exam task that lost points. `loss` is in thousandths of a point, and `links` are the lesson
   /// steps that teach what was missed.

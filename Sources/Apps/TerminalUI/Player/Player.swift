@@ -9,7 +9,10 @@ import Terminal
 import TranscriptFormat
 
 /// Shows a transcript's recorded output, while a replay reconstructs the learner's cluster so that
-/// the viewer can inspect it.
+/// the viewer can inspect it. This is `kubestep play`.
+///
+/// A turn is one input with its output. `screen.stops` lists the positions that the viewer can jump
+/// to, and moments are the notable points, such as a wrong answer, that are shown at a position.
 @MainActor
 package final class Player {
   private enum Mode { case playing, paused, prompt }
@@ -71,6 +74,7 @@ package final class Player {
     if let replayError { throw replayError }
     try show(through: first)
     guard position > 0, let cursor else { return }
+    // An archived lesson has no text, so only its console can be continued.
     let session: any Session =
       cursor.isArchived ? cursor.replay.session.console : cursor.replay.session
     throw ExitError(status: makeDriver(session, cursor).run(historyName: "play.history"))

@@ -3,7 +3,10 @@ import Simulation
 import Tree
 
 /// A connection to the standard streams of a container's main process, with or without a TTY
-/// (`kubectl/pkg/cmd/attach`).
+/// (`kubectl/pkg/cmd/attach`). `attach`, `run -i` and `debug -i` use it.
+///
+/// If the main process is a simulated program such as a shell (`mainProgram`), input and output are
+/// relayed. A simulated server has only a log, which is followed instead.
 struct Attachment {
   var pod: Value
   let container: String
@@ -93,6 +96,8 @@ struct Attachment {
     let closesInput: Bool = stdin && spec?["stdinOnce"]?.bool == true
     var pipedInput = ClientInput(stdin ? kubectl.input : "")
     var seen = printed
+    // kubectl runs again from its start whenever it resumes. Saving the loop's state lets such a
+    // run skip to the last iteration.
     var loop: NestedLoop? = kubectl.system.enterNestedLoop()
     if let saved = loop?.state as? (Int, ClientInput, Bool) {
       (seen, pipedInput, readsTerminal) = saved
@@ -108,6 +113,8 @@ struct Attachment {
       }
       seen += update.pieces.count
       if update.isOver { return }
+      // A prompt means that the process waits for a line. Piped input comes first, then the
+      // terminal, and then end of file (nil) if the container has `stdinOnce`.
       guard let prompt = update.prompt else { continue }
       if let line = pipedInput.next(for: prompt) {
         try kubectl.system.feed(line, to: pid)

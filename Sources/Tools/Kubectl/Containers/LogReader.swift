@@ -67,6 +67,8 @@ struct LogReader {
     return current.status?.has("state", "running") ?? false
   }
 
+  /// Returns a container's whole log from its node, or throws the error that the kubelet would
+  /// return. `explain` records the cause for the `why` command.
   private func lines(
     _ source: LogSource, _ kubectl: inout KubectlSession
   ) throws(Halt) -> [Process.Piece] {
@@ -74,6 +76,7 @@ struct LogReader {
     if node.isEmpty { return [] }
     if let problem = kubectl.system.kubeletProblem(of: node) {
       kubectl.explain(needs: source.pod)
+      // The problem reads `dial tcp ADDRESS:PORT: …`.
       let host = problem.split(separator: " ").first { $0.hasSuffix(":") }?.dropLast() ?? ""
       let path =
         "\(source.pod.text("metadata", "namespace"))/\(source.pod.name)/\(source.container)"
@@ -113,7 +116,8 @@ struct LogReader {
           "container \(goQuoted(name)) in pod \(goQuoted(source.pod.name)) is waiting to start: \(text)"
         ))
     }
-    // A failed component's log ends with the real error, so only a running one needs the note.
+    // The logs of control plane components are not fully simulated, and a note says so. A failed
+    // component's log ends with the real error, so only a running one needs the note.
     let isRunning: Bool = status?["state"]?["running"] != nil && !options.isPrevious
     let isComponent: Bool =
       source.pod.text("metadata", "namespace") == "kube-system"

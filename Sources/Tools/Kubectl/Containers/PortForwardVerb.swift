@@ -38,6 +38,7 @@ struct PortForwardVerb: Verb {
       pairs.append(try pair(numbered, kubectl))
     }
     let phase = pod.text("status", "phase")
+    // If the command fails from here on, `why` examines the pod and its node.
     kubectl.explain(needs: pod)
     guard phase == "Running" else {
       throw kubectl.fail(
@@ -148,6 +149,9 @@ struct PortForwardVerb: Verb {
 
   // MARK: Connections
 
+  /// Runs `PortForwarding.tool`, a separate simulated program that listens and relays connections.
+  /// If a connection fails, its exit code encodes which listener failed and whether the pod is
+  /// gone, and this prints kubectl's error for that.
   private func forward(
     _ pairs: [PortMapping], to pod: Value, _ addresses: [String], _ kubectl: inout KubectlSession
   ) throws(Halt) -> Int32 {

@@ -18,6 +18,7 @@ extension KubectlSession {
     if [older.plural, older.singular].contains(where: {
       resourceName.lowercased() == "\($0).\(older.version).\(older.group)"
     }) {
+      // The empty key stands for every autoscaler.
       olderVersions[ObjectKey("", "")] = older.apiVersion
     }
     return system.kinds().index(named: resourceName)

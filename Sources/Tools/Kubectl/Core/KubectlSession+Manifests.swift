@@ -6,6 +6,12 @@ import Messages
 import Resources
 import Tree
 
+// Turns the input of `-f` and `-k` into objects, for every verb that accepts manifests.
+//
+// It also records where each object came from, which only the `why` command uses. A
+// `ManifestLayer` is one file's contribution to an object: first its definition, then any kustomize
+// patches. An `Origin` is the file and line of one field. `system.explain` records the cause of an
+// error, and `system.report` tells the learner about something that is not simulated.
 extension KubectlSession {
   /// Returns the objects from `-f` or `-k` in order, with Lists expanded. Fails on any read error.
   package mutating func manifests(_ flags: ParsedFlags) throws(Halt) -> [ManifestObject] {
@@ -60,6 +66,8 @@ extension KubectlSession {
   ) throws(Halt) -> (objects: [ManifestObject], problems: [Problem]) {
     var objects: [ManifestObject] = []
     var problems: [Problem] = []
+    // Newer releases read text that starts with `{` as YAML if it is not JSON. The switch can turn
+    // that off, so that an older transcript replays as it was recorded.
     let fallsBack: Bool = release.has(.yamlFallback) && system.context.switches.allowsYAMLFallback
     for (source, text) in texts {
       let read = system.manifest(reading: text, fallsBackToYAML: fallsBack)
@@ -83,6 +91,7 @@ extension KubectlSession {
 
   /// Appends a document's object, or the items of a List, to `objects`. An object that cannot be
   /// decoded or mapped to a kind adds to `problems` instead.
+  /// - Parameter document: The line numbers of the fields. Nil for List items and kustomize output.
   private mutating func appendObjects(
     _ tree: Value, _ document: ManifestDocument?, _ layers: [ManifestLayer], _ source: String,
     _ flags: ParsedFlags,
@@ -107,6 +116,7 @@ extension KubectlSession {
         Origin(field, from: .file($0, line: document?.position(of: field)?.line))
       }
     }
+    // The document must name its type.
     let kind = tree["kind"]?.string ?? ""
     let version = tree["apiVersion"]?.string ?? ""
     if let problem = missingTypeProblem(kind, version, tree, source, flags) {
@@ -127,6 +137,8 @@ extension KubectlSession {
       return
     }
     if kind.hasSuffix("List"), let items = tree["items"]?.array {
+      // Outside lessons, a note tells the learner that the state in a `kubectl get` dump of a
+      // cluster is not simulated.
       if system.context.switches.notesDifferences {
         system.report(DesktopLimitations.limitation(ofList: items))
       }
@@ -138,6 +150,7 @@ extension KubectlSession {
       }
       return
     }
+    // kubectl decodes only the metadata itself, and leaves the other fields to the server.
     do throws(DecodingFailure) { _ = try Metadata(tree: tree["metadata"] ?? .emptyObject) } catch {
       let fault: ManifestCheck.Fault? = self.kind(apiVersion: version, kind: kind).flatMap {
         ManifestCheck(type: kinds()[$0], manifest: tree, minor: release.minor).schemaFaults().first
@@ -149,6 +162,7 @@ extension KubectlSession {
     }
     let name = tree["metadata"]?["name"]?.string ?? ""
     let objectNamespace = tree["metadata"]?["namespace"]?.string ?? ""
+    // The server must serve the kind.
     guard let index = self.kind(apiVersion: version, kind: kind) else {
       if decodesTyped {
         problems.append(
@@ -159,6 +173,7 @@ extension KubectlSession {
       }
       explainUnknown(kind: kind, version: version, origin: origin)
       NewerFeatures.report(kind: kind, &system)
+      // Tutorials may assume Traefik, which some desktop clusters include.
       system.report(DesktopLimitations.limitation(ofAPIVersion: version))
       problems.append(
         .message(
@@ -166,6 +181,7 @@ extension KubectlSession {
         ))
       return
     }
+    // The object's namespace must agree with `-n`, and defaults to the session's.
     let resource = resource(index)
     if resource.isNamespaced {
       if isNamespaceSet, !objectNamespace.isEmpty, objectNamespace != namespace {
@@ -191,6 +207,8 @@ extension KubectlSession {
       }
     }
     let effectiveNamespace = objectNamespace.isEmpty ? namespace : objectNamespace
+    // Only autoscalers are served in a second, older version, so the key needs no kind. Later
+    // requests for this object use the manifest's version.
     if version != resource.apiVersion {
       olderVersions[ObjectKey(effectiveNamespace, name)] = version
     }
@@ -198,6 +216,7 @@ extension KubectlSession {
       ManifestObject(
         tree: tree, source: source, kind: index, resource: resource,
         namespace: resource.isNamespaced ? effectiveNamespace : "", document: document))
+    // `sources` attaches the layers to the request that later sends this object.
     if let object = objects.last { sources?.add(layers, of: object) }
   }
 

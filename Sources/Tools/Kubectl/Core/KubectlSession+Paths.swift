@@ -24,6 +24,8 @@ extension KubectlSession {
           fatalErrors.append(.message("Get \(goQuoted(path)): \(error)"))
           continue
         }
+        // Nothing is downloaded. A URL is one of this world's own pages, or one of the built-in
+        // copies of public pages in `Sites`.
         if let text = system.ownPages[path] {
           texts.append((path, text))
           continue
@@ -34,6 +36,7 @@ extension KubectlSession {
           texts.append((path, text))
           continue
         }
+        // A 404 is certain only if all of the host's pages are simulated.
         if !Sites.isComplete(URLParts(path).host) {
           system.report(URLLimitations.note(for: path))
           fatalErrors.append(.message("unable to read URL \(goQuoted(path))"))

@@ -4,7 +4,10 @@ import Messages
 import Resources
 import Tree
 
-// Records the reasons for kubectl's failures, which the `why` command shows.
+// Records the reasons for kubectl's failures, which the `why` command shows. Verbs call these just
+// before they fail, and nothing here changes kubectl's output. A `Reason` has a subject, a
+// machine-readable rule, a sentence and a fix in both languages, and `Evidence`: commands with
+// which the learner can confirm it. `explain(blockedBy:)` lets `why` examine another subject.
 extension KubectlSession {
   /// Records why the server does not serve a kind in a version, and suggests a similar kind.
   package mutating func explainUnknown(
@@ -78,6 +81,7 @@ extension KubectlSession {
   /// Records the first unknown field that the server dropped from a request without a manifest,
   /// such as a patch. Also reports fields that the real release has but that are not simulated.
   mutating func explainUnknownFields(of request: Request, _ response: Response) {
+    // An unknown field shows as one of these errors, or as a warning on a successful request.
     guard case .tree(let body) = request.body, ["", "status"].contains(request.subresource),
       response.failure.map({ [400, 422, 500].contains($0.code) }) ?? !response.warnings.isEmpty
     else { return }
@@ -85,8 +89,10 @@ extension KubectlSession {
     let misfits: [ManifestCheck.Fault] = ManifestCheck(
       type: type, manifest: body, minor: system.serverRelease().minor
     ).schemaFaults()
+    // The body of a JSON patch is a list of operations, each with a `path`.
     NewerFeatures.report(
       fields: misfits.map(\.field) + body.items().map { $0.text("path") }, &system)
+    // A request without layers did not come from a manifest file.
     if response.failure == nil, request.source?.layers.isEmpty == true {
       system.explain(misfits.first.map { ManifestCheck.dropped($0, from: .command) })
     }

@@ -117,6 +117,7 @@ package struct KubectlSession: Sendable {
     request.source = sources?.source(of: request)
     if let impersonated { request.user = impersonated }
     if let credentials { request.credentials = credentials }
+    // `kubectl` is the default of a request that names no field manager.
     if request.manager == "kubectl" { request.manager = manager }
     // Describers read the newest version.
     if request.kind == Catalog.autoscalers, verb.path.first != "describe",
@@ -135,6 +136,7 @@ package struct KubectlSession: Sendable {
       response = try system.request(request)
     }
     if response.failure?.isNoResponse == true { explainNoResponse() }
+    // Code 0 marks a transport error, for which there was no HTTP response.
     if var status = response.failure, status.code == 0 {
       if status.reason == Status.connectionRefused.reason { status = endpoint.connectionRefused }
       status.transport = transportError(request, status)

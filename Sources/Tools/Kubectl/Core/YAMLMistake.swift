@@ -21,6 +21,8 @@ package enum YAMLMistake {
       !"#".contains(lines[$0].trimmed.first ?? "#")
     }
     // The parser notices an open quote or a shifted block many lines later.
+    // So a distant line is a candidate if it is suspect, or if the indentation grows by more than
+    // two spaces at it or after it. `depths[i + 1]` is the indentation of `lines[i]`.
     let depths: [Int] = [0] + lines.map { $0.prefix { $0 == " " }.count }
     let distant = above.dropFirst(3).filter {
       isSuspect(lines[$0]) || max(depths[$0 + 1] - depths[$0], depths[$0 + 2] - depths[$0 + 1]) > 2
@@ -29,6 +31,7 @@ package enum YAMLMistake {
       cost: Int.max, line: min(errorLine, lines.count),
       fix: Text("Check it and the lines above", "检查该行及其上方")
     )
+    // Try the three nearest lines, four distant ones, and the line after the error.
     for index in Array(above.prefix(3)) + distant.prefix(4) + [errorLine] where index < end {
       for (line, english, chinese) in repairs(of: lines[index]) {
         let changed: ArraySlice<String> = lines[start..<index] + [line] + lines[(index + 1)..<end]

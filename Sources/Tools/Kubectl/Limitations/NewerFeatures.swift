@@ -2,7 +2,9 @@ import Cluster
 import Flags
 import Messages
 
-/// The parts of releases after 1.32 that are not simulated. They get a note only in a release that has them.
+/// The parts of releases after 1.32 that are not simulated. They get a note only in a release that
+/// has them. A lookup in a `LimitationTable` returns nil for an unlisted key, and `system.report`
+/// ignores nil, so callers can pass any flag, kind or field.
 enum NewerFeatures {
   private static let kindChanges: [(change: ReleaseChange, group: String, kinds: [String])] = [
     (.serviceCIDRs, "networking.k8s.io", ["ServiceCIDR", "IPAddress"]),

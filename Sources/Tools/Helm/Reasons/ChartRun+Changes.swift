@@ -5,7 +5,11 @@ import Manifest
 import Messages
 import Tree
 
-// Explains why a change to a chart or its values has not reached the release.
+// Explains why a change to a chart or its values has not reached the release, for `why`.
+//
+// `input.layers` lists the sources of values: the chart's `defaults`, then those `supplied` by `-f`
+// and `--set`. The last one that sets a path is its `winner`. A layer with `reusedFrom` was carried
+// over from that earlier revision, and `input.previous` has the previous revision's layers.
 extension ChartRun {
   /// The values that were overridden, dropped or not used.
   package var remarks: [Reason] {
@@ -52,6 +56,7 @@ extension ChartRun {
     }
   }
 
+  /// Up to two values that another source, or `--reuse-values`, unexpectedly overrides.
   private var overriddenValues: [Reason] {
     let layers: [ValueLayer] = input.layers
     var found: [Reason] = []
@@ -60,6 +65,7 @@ extension ChartRun {
         let winner: ValueLayer? = layers.winner(of: path)?.layer
         let value: Value? = layers.value(at: path)
         guard value != layer[path], value.canonical != layer[path].canonical else { continue }
+        // `ignoredDefaults` is set by `--reuse-values`. Depth 0 is the chart itself, not a subchart.
         if input.ignoredDefaults != nil, winner?.isSupplied != true, layer.depth == 0 {
           found.append(ignoredDefault(path, in: layer))
         } else if let winner, isSurprising(path, lostBy: layer, to: winner) {
@@ -166,6 +172,7 @@ extension ChartRun {
         severity: .remark, fix: Text("Run \(upgrade)", "运行 \(upgrade)"), evidence: evidence
       ).fixed(by: upgrade)
     }
+    // First the values files. Only a changed value counts, not a changed comment or layout.
     for old in input.defaults + input.supplied {
       guard case .file(let name, _) = old.source, let file = old.file,
         let text: String = read(file.path, input.place), text != file.content,
@@ -195,6 +202,7 @@ extension ChartRun {
       )
       return reason
     }
+    // Then Chart.yaml and the templates, if the chart is in a folder and Helm read them.
     guard let folder: String = input.folder else { return nil }
     for file in input.chart.raw where file.unread == nil {
       guard file.path == "Chart.yaml" || file.path.split(separator: "/").contains("templates"),

@@ -7,6 +7,10 @@ import Resources
 import Tree
 
 /// All the inputs of one rendering of a chart, saved so that `why` can render it again.
+///
+/// A `ClientNote` is data that a program leaves for explanations only. A `ValueLayer` is one source
+/// of values, such as `values.yaml`, a `-f` file or a `--set` flag. `Evidence` is a command with
+/// which the learner can confirm an explanation.
 package struct ChartRun: ClientNote {
   /// The release's namespace and name.
   package let key: ObjectKey
@@ -83,12 +87,14 @@ package struct ChartRun: ClientNote {
     return ChartFile(path: ChartFolder.joined(input.reference, inner), content: file.content)
   }
 
+  /// Names a line of a template, for use in a sentence.
   func name(_ template: String, line: Int) -> Text {
     Origin.Source.file(localFile(template)?.path ?? template, line: line).name
   }
 
   func name(_ location: TemplateTrace.Location) -> Text { name(location.file, line: location.line) }
 
+  /// Returns a command that prints a template's line, or nothing if the chart is not in a folder.
   func evidence(_ template: String, line: Int, from first: Int? = nil) -> [Evidence] {
     localFile(template).map { [.line(line, of: $0.path, $0.content, from: first)] } ?? []
   }
@@ -111,6 +117,8 @@ extension ReleaseInput {
     return defaults(of: original, under: [], in: "")
   }
 
+  /// Returns the defaults of a chart or subchart, after those of its own subcharts. Its values are
+  /// nested under `keys`, and its files are under the folder `prefix`.
   private func defaults(of part: Chart, under keys: ValuePath, in prefix: String) -> [ValueLayer] {
     var layer = ValueLayer(
       source: .default(of: "chart " + part.name),

@@ -11,6 +11,8 @@ extension TracedChart {
   /// The maximum number of false conditions to enable, each in a trial rendering.
   private static let trialLimit: Int = 3
 
+  /// Tries three causes in order: hooks, a false condition, and a name that lacks the release's
+  /// prefix. Nil if none applies, or if this chart does not render `dependent`.
   package func absence(ofKind kind: String, name: String, neededBy dependent: any Record) -> Reason?
   {
     guard field("kind", kind: dependent.resource.kind, name: dependent.name) != nil else {
@@ -52,8 +54,10 @@ extension TracedChart {
     let needed: Setting = .object(kind: kind, name: name)
     let event: String = run.revision == 1 ? "pre-install" : "pre-upgrade"
     let hooks: String = run.command("get hooks")
-    guard annotation("", of: dependent.tree).contains(event) else {
-      guard annotation("", of: object).contains(event),
+    // An early hook runs before Helm creates the chart's ordinary objects.
+    func isEarlyHook(_ tree: Value) -> Bool { annotation("", of: tree).contains(event) }
+    guard isEarlyHook(dependent.tree) else {
+      guard isEarlyHook(object),
         annotation("-delete-policy", of: object).contains("hook-succeeded")
       else { return nil }
       return Reason(
@@ -64,7 +68,7 @@ extension TracedChart {
         fix: Text("Remove hook-succeeded from its annotations", "从它的注解中去掉 hook-succeeded"),
         evidence: [Evidence(hooks, shows: "hook-succeeded")])
     }
-    guard annotation("", of: object).contains(event) else {
+    guard isEarlyHook(object) else {
       return Reason(
         run.subject, .denied(needed, by: .field("helm.sh/hook")),
         Text(

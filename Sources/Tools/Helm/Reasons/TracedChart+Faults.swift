@@ -4,13 +4,19 @@ import GoTemplates
 import Messages
 import Tree
 
-// Explains why a template failed to parse or execute.
+// Explains why a template failed to parse or execute, for `why`.
+//
+// `trace.fault` is the error that stopped the rendering. `trace.lostRoot` is a read of `.Values` or
+// the like where the dot was not the chart's root, which may only yield nil. `Code` is a piece of
+// template source with its location. An `Operand` is a value with the `.Values` paths that it came
+// from (`inputs`), and `layers.winner(of:)` finds the file or flag that sets such a path.
 extension TracedChart {
   typealias Code = TemplateTrace.Code
   typealias Operand = TemplateTrace.Operand
 
   /// The reason why the chart cannot be rendered, or nil if it is unknown.
   package var failure: Reason? {
+    // If a call failed on a nil argument, the lost root is the likely source of that nil.
     if let lost = trace.lostRoot, case .call(_, _, let arguments, _)? = trace.fault,
       arguments.contains(where: \.value.isNil)
     {
@@ -70,6 +76,9 @@ extension TracedChart {
     }
   }
 
+  /// Explains a failed `.name` on `receiver`, which the fields in `chain` led to. In order: the
+  /// receiver is an unset value, the field got arguments, the receiver is not a map, or a name is
+  /// unknown.
   private func reason(
     forField name: String, after chain: [String], of receiver: Operand, _ code: Code
   )
@@ -119,6 +128,8 @@ extension TracedChart {
       evidence: run.evidence(code.location))
   }
 
+  /// Explains a failed function call. In order: an argument is an unset value, an argument has the
+  /// wrong type, a comparison mixes types, or else the function's own error.
   private func reason(
     forCall function: String, _ arguments: [Operand], _ failure: TemplateFailure, _ code: Code
   ) -> Reason? {

@@ -9,6 +9,9 @@ import Tree
 
 // Explains why a template's output is not YAML or not a valid object. A repair is suggested only
 // after a trial shows that it works.
+//
+// `files` is the rendered output, and `trace.spans` divides each file into literal text and the
+// output of single actions, which have an `operand`. The `why` command shows the results.
 extension TracedChart {
   /// The maximum number of repairs to try.
   private static let trialLimit: Int = 12
@@ -36,6 +39,7 @@ extension TracedChart {
     }
     if let repaired { return repaired }
     guard let errorLine else { return nil }
+    // No repair helped. An output line made of several template lines suggests a stray `{{-`.
     let isJoined: Bool = Set(pieces(ofLine: errorLine, in: file.path).map(\.templateLine)).count > 1
     let number: Int = isJoined ? errorLine : YAMLMistake.find(in: file.content)?.line ?? errorLine
     guard let line: Int = pieces(ofLine: number, in: file.path).last?.templateLine else {
@@ -100,22 +104,26 @@ extension TracedChart {
     if case .field(let path)? = refusal.rule.setting { found = field(path, kind: kind, name: name) }
     let content: String = files.first { $0.path == template }?.content ?? ""
     let misfits: Int = Self.misfits(in: content)
+    // First cause: an action whose repair removes schema violations.
     if misfits > 0,
       let cause = repair(
         of: template, upTo: .max, command, { text, _ in Self.misfits(in: text) < misfits })
     {
       return refusal.withoutEvidence.because(cause)
     }
+    // Second: the field is absent or null, and a template read `.Values` from the wrong dot.
     if let lost = trace.lostRoot, found.map({ $0.value ?? .null == .null }) != false {
       return refusal.because(reason(for: lost))
     }
     guard let found, found.value != nil else { return refusal }
+    // Third: the field is computed from a value that is not set.
     if let path = inputs(of: found).first(where: { values[$0] == nil }),
       let location = trace.reads[path]
     {
       return refusal.because(
         unset(path, readBy: Code(text: ".Values." + path.dotted, location: location)))
     }
+    // Otherwise name the field's origin, with advice if `--set` filled a field that needs a string.
     var located: Reason = refusal.from(origin(of: found))
     if misfits > 0, let path = inputs(of: found).first, let layer = layers.winner(of: path)?.layer,
       layer.isSupplied, layer.file == nil,
@@ -167,6 +175,7 @@ extension TracedChart {
       before = String((before + texts[index]).suffix(400))
       line += newlineCount(texts[index])
     }
+    // With a YAML error, start at the action nearest to it.
     for (index, repair) in (lastLine == .max ? candidates : candidates.reversed()).prefix(
       Self.trialLimit)
     {
@@ -218,6 +227,7 @@ extension TracedChart {
     }
     let lines: [String] = text.scannedLines.filter { !$0.trimmed.isEmpty }
     guard let margin: Int = lines.map({ $0.prefix { $0 == " " }.count }).min() else { return [] }
+    // Output that spans or starts a line is a block, which may need other indentation.
     if lines.count > 1 || margin > 0 || text.first == "\n" || before.last == "\n" {
       let block: String = lines.map {
         "\n" + String(repeating: " ", count: depth) + $0.dropFirst(margin)

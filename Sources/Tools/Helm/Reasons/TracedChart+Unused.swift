@@ -4,8 +4,15 @@ import GoTemplates
 import Messages
 import Tree
 
-// Finds values that reach the templates but do not have their intended effect.
+// Finds values that reach the templates but do not have their intended effect, for `why`.
+//
+// `trace` records a rendering: the `.Values` paths that were read (`reads`), the conditions
+// (`branches`) and the output of each action (`spans`). Each of the `layers` is one source of
+// values. It `isSupplied` if it comes from `-f` or `--set`, and its `depth` is above 0 for a
+// subchart's defaults. `values` is the merged result.
 extension TracedChart {
+  /// Empty if the chart failed to render. `lostRoot` is a read of `.Values` or the like where the
+  /// dot was not the chart's root.
   var ineffectiveValues: [Reason] {
     guard !files.isEmpty else { return [] }
     let lost: [Reason] = trace.lostRoot.flatMap(reason(for:)).map { [$0] } ?? []
@@ -61,6 +68,7 @@ extension TracedChart {
   private var unreadValues: [Reason] {
     let read = Array(trace.reads.keys)
     let absent: [ValuePath] = read.filter { values[$0] == nil }
+    // The values that are mentioned in branches that did not run, prefixed with their subchart.
     let skipped: [(path: ValuePath, branch: TemplateTrace.Branch)] = trace.branches.flatMap {
       branch in
       let parts: [Substring] = branch.code.location.file.split(separator: "/")
@@ -76,6 +84,8 @@ extension TracedChart {
     var found: [(path: ValuePath, reason: Reason)] = []
     for layer in layers.reversed() where layer.isSupplied || layer.file != nil && layer.depth == 0 {
       for path in layer.values.leaves.prefix(500) where found.count < 2 && !trace.hasRead(path) {
+        // Skip empty values, the tags and conditions that Helm itself reads, a second finding under
+        // the same top-level key, and globals that a subchart reads.
         guard ![.null, .emptyObject].contains(layer[path]), path[0] != "tags",
           !conditionPaths.contains(path),
           !found.contains(where: { $0.path[0] == path[0] }),
@@ -87,11 +97,14 @@ extension TracedChart {
         } else if let reason = disabled(path, in: layer) {
           if layer.isSupplied { found.append((path, reason)) }
         } else {
+          // An unused default is reported only if it resembles a value that is read but not set,
+          // or one that is left at a subchart's default.
           let inner: [ValuePath] = read.filter { layers.winner(of: $0)?.layer.depth ?? 0 > 0 }
           let suggestion: ValuePath? = intended(
             path,
             among: isIntentional ? read + skipped.map(\.path) + conditionPaths : absent + inner)
-          // The real ingress-nginx chart has many more values than its stand-in.
+          // The built-in ingress-nginx chart is a reduced stand-in that lacks many real values, so
+          // only a missing `controller.` prefix is reported for it.
           let isStandIn: Bool = run.input.chart.name == "ingress-nginx"
           guard isStandIn ? suggestion == ["controller"] + path : isIntentional || suggestion != nil
           else {
@@ -158,6 +171,7 @@ extension TracedChart {
     }.first
     let shown: [Evidence] = reader.map(run.evidence) ?? []
     let fix: Text =
+      // Two paths print alike if one has a single key with dots in it.
       if suggestion.dotted == path.dotted {
         Text("Nest the keys; a dot separates keys only in --set", "把各级键写成嵌套形式；点号只在 --set 中才表示层级")
       } else if let reader, values[suggestion] == nil, !shown.isEmpty {
@@ -236,7 +250,7 @@ extension TracedChart {
     return word.contains(".") && word.hasSuffix("0") ? word : nil
   }
 
-  /// Values that the templates interpret differently from how they were written.
+  /// The first value that a template interprets differently from how it was written.
   package var misreadValues: [Reason] {
     var found: [Reason] = []
     func add(

@@ -8,6 +8,10 @@ import Tree
 /// A chart that was rendered again with a trace, which links its output to templates and values.
 ///
 /// The trace divides each template's output into spans, each from literal text or from one action.
+/// An action's span has an `operand`: the printed value, with the `.Values` paths that it was
+/// computed from (`inputs`). `run` holds the saved inputs of the rendering, and `layers` the
+/// sources of values, of which `winner(of:)` finds the one in effect. The `why` command uses this.
+///
 /// The extensions explain template errors (`+Faults`), invalid output (`+Output`), missing objects
 /// (`+Absences`) and values with no effect (`+Unused`).
 package struct TracedChart {
@@ -69,6 +73,7 @@ package struct TracedChart {
     return found
   }
 
+  /// Finds a field in the output. Nil if the chart does not render the object.
   func field(_ path: String, kind: String, name: String) -> Field? {
     let pathParts: [Substring] = FieldPath.parts(of: path)
     for file in files where file.content.contains(kind) {
@@ -105,6 +110,8 @@ package struct TracedChart {
       for path in piece.span.operand?.inputs ?? [] where !path.isEmpty && !found.contains(path) {
         let value: Value? = values[path]
         let text: String = field.value?.goPrinted ?? printed
+        // If the action printed a map, as `toYaml` does, the end of the field's path continues
+        // inside it. Otherwise, an action of several lines counts only if it has the field's text.
         if let tail = keys.indices.first(where: { value?[Array(keys[$0...])] != nil }) {
           found.append(path + keys[tail...])
         } else if !isBlock
@@ -141,13 +148,16 @@ package struct TracedChart {
     guard let piece: Piece = field.pieces.first else { return nil }
     let text: String = field.value.excerpt(at: field.path.split(separator: ".").map(String.init))
     let all: [ValuePath] = inputs(of: field)
+    // The label quotes the value, unless it is a collection or comes from a credential.
     let isScalar: Bool = field.value?.object == nil && field.value?.array == nil
     let hasCredential: Bool = all.contains { values[$0]?.concealed(at: $0) != values[$0] }
     let line: String = field.text.hasSuffix("." + text) ? field.text : text
     let label: String = isScalar && !hasCredential ? line : field.path
+    // Values from `-f` or `--set` are more likely to be of interest than the chart's defaults.
     let supplied: [ValuePath] = all.filter { layers.winner(of: $0)?.layer.isSupplied == true }
     let paths: [ValuePath] = supplied.isEmpty ? all : supplied
     if let origin = origin(label, withChartFieldsIn: field, besides: all) { return origin }
+    // If the field uses no value, or one that is not set, the template itself is the origin.
     guard let first = paths.first, all.allSatisfy({ layers.winner(of: $0) != nil }) else {
       let localTemplate: ChartFile? = run.localFile(field.template)
       return Origin(
@@ -155,6 +165,7 @@ package struct TracedChart {
         from: localTemplate.map { .file($0.path, line: piece.templateLine) }
           ?? .default(of: "chart " + run.input.chart.name))
     }
+    // Name the values that share the first one's source. For several, omit the line number.
     let layer: Origin.Source? = layers.winner(of: first)?.layer.source
     let named: [ValuePath] = paths.filter { layers.winner(of: $0)?.layer.source == layer }
     var sources: [Origin.Source] = run.sources(of: first)
@@ -214,6 +225,7 @@ package struct TracedChart {
       return other.last == path.last
         && (isShorter ? other.allSatisfy(path.contains) : path.allSatisfy(other.contains))
     }
+    // Prefer other case or punctuation, then one misspelled key, then an unambiguous move.
     let joined: String = letters(path)
     let moved: [ValuePath] = others.filter(isMoved)
     return others.first { letters($0) == joined } ?? others.first(where: isMisspelled)

@@ -7,6 +7,11 @@ import Resources
 import Tree
 
 // The life cycle of a release: install, upgrade, roll back and uninstall.
+//
+// `create` and `update` store a revision's Secret when they get a `HelmRelease`, and write the
+// chart's objects when they get targets. A `Halt` is either an error or a suspension while the
+// program waits for a response, so each `catch` calls `recovered()`, which returns an error's
+// message and rethrows a suspension. `explain` and `ChartRun` serve only the `why` command.
 extension ClusterClient {
   /// Installs a release and returns it.
   /// - Parameter reusesName: Whether to replace an uninstalled or failed release of the same name.
@@ -132,6 +137,7 @@ extension ClusterClient {
     for (key, value) in last.customLabels where release.labels[key] == nil {
       release.labels[key] = value
     }
+    // `--labels KEY=null` removes a label that the last revision had.
     for (key, value) in release.labels where value == "null" { release.labels[key] = nil }
     release.set("pending-upgrade", "Preparing upgrade")
     let target: [Target] = release.owning(try objects(in: release.manifest))
@@ -162,6 +168,7 @@ extension ClusterClient {
     return release
   }
 
+  /// Returns the saved inputs of a revision's rendering, if there are any.
   private func run(of release: HelmRelease) -> ChartRun? {
     ChartRun.find(
       ObjectKey(release.namespace, release.name), revision: release.revision,
@@ -317,6 +324,8 @@ extension ReleaseInput {
   fileprivate func reusingValues(of current: HelmRelease, _ run: ChartRun?) -> ReleaseInput {
     var input: ReleaseInput = self
     let record: Origin.Source = .revision(current.revision, release: current.name)
+    // The layers only tell `why` where each value came from. Without a saved rendering, the stored
+    // revision is the source of both the defaults and the supplied values.
     var earlier: [ValueLayer] =
       run?.input.layers ?? [
         ValueLayer(source: record, values: current.chart["values"]?.object ?? Fields()),

@@ -4,7 +4,10 @@ import Kubectl
 import Resources
 import Tree
 
-// Releases are stored in Secrets, one for each revision.
+// Helm's storage driver, for the release commands: each revision of a release is one Secret.
+//
+// A simulated program runs again from its start after each API response. `once` caches a step's
+// result across those runs, which saves decoding or encoding a large release each time.
 extension ClusterClient {
   /// A record larger than this many bytes omits the chart's files, because it is stored
   /// uncompressed and must fit in a Secret.
@@ -65,18 +68,21 @@ extension ClusterClient {
     do throws(Halt) { try write(release, .create) } catch {
       throw error.wrapped("create: failed to create")
     }
-    leaveNote(about: release)
+    saveRendering(of: release)
   }
 
   mutating func update(_ release: HelmRelease) throws(Halt) {
     do throws(Halt) { try write(release, .update) } catch {
       throw error.wrapped("update: failed to update")
     }
-    if release.status == "failed", !refusals.isEmpty { leaveNote(about: release) }
+    // `refusals` holds the writes that the API server rejected. They happen after `create` has
+    // saved the rendering, so it is saved again with them.
+    if release.status == "failed", !refusals.isEmpty { saveRendering(of: release) }
   }
 
-  /// Saves how the revision was rendered, so that `why` can render it again.
-  private mutating func leaveNote(about release: HelmRelease) {
+  /// Saves how the revision was rendered, so that `why` can render it again. `leave(note:)` keeps
+  /// the data in the simulation, outside the cluster, and prints nothing.
+  private mutating func saveRendering(of release: HelmRelease) {
     guard var run: ChartRun = release.run else { return }
     run.revision = release.revision
     run.refusals = release.status == "failed" ? refusals : []

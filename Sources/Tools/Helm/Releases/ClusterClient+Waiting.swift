@@ -3,7 +3,11 @@ import Kubectl
 import Simulation
 import Tree
 
-// Waits for objects, and runs hooks.
+// Waits for objects, and runs hooks, for the commands that change a release.
+//
+// A simulated program runs again from its start after each API response, and `once` caches a
+// finished step across those runs. `recovered()` returns a Helm error's message, but rethrows the
+// `Halt` that only suspends the program.
 extension ClusterClient {
   /// Waits until each object is ready or has failed. Throws on any failure or on timeout.
   mutating func wait(for objects: [Target], timeout: GoDuration, _ readiness: (Value) -> Readiness)
@@ -13,6 +17,7 @@ extension ClusterClient {
     var problems: [String] = []
     var hasTimedOut: Bool = false
     for object in objects where !object.name.isEmpty {
+      // Nil means that the object does not exist. After a timeout, the rest are only checked once.
       let state: Readiness? = try once { cluster throws(Halt) in
         let live: Value? = try cluster.get(object)
         var state: Readiness? = live.map(readiness)

@@ -37,6 +37,8 @@ struct ReleaseInput: Sendable {
   /// With `--reuse-values`, the previous revision's defaults, which Helm uses instead.
   var reusedDefaults: [ValueLayer]?
 
+  /// Loads the chart and reads the values. A simulated program runs again from its start after each
+  /// API response, so the result is cached for those reruns (`beginPart`, `keep`, `keptOutcome`).
   static func load(_ reference: String, _ flags: ParsedFlags, input: String, _ system: inout System)
     throws(Halt) -> ReleaseInput
   {
@@ -87,7 +89,7 @@ struct ReleaseInput: Sendable {
     return options
   }
 
-  /// Renders without a cluster.
+  /// Renders without a cluster, and saves the inputs as a `ChartRun` for the `why` command.
   func render(_ options: RenderOptions, _ system: inout System) throws(ChartFailure) -> Rendering {
     var run = ChartRun(self, options)
     defer { system.leave(note: run) }
@@ -154,6 +156,7 @@ struct ReleaseInput: Sendable {
     }
     var defaults: Fields = chart.values
     if !chart.dependencies.isEmpty, let all = try? chart.computedValues(Fields()) {
+      // Helm copies `global` into the values of each enabled subchart, which identifies them.
       for (key, value) in all where rendering.values[key]?["global"] != nil {
         defaults[key] = value
       }

@@ -9,6 +9,9 @@ import Tree
 
 extension Check {
   /// The state that checks are evaluated in: the console, the last line and its exit code.
+  ///
+  /// A check is a condition in a task's definition. Its commands run on a copy of the console, so
+  /// they never change the learner's world. A `Limitation` names a feature that is not simulated.
   package struct Scene: Sendable {
     package var console: Console
     package var lastLine = ""
@@ -20,6 +23,7 @@ extension Check {
     /// True to find out whether a check's command failed because of a feature that is not
     /// simulated.
     var findsLimitations: Bool = false
+    /// True for the scene that `beginning` returns.
     private var isBeginning: Bool = false
 
     package init(_ console: Console, lastLine: String = "", lastExit: Int32 = 0) {
@@ -63,6 +67,7 @@ extension Check {
     {
       let (text, out, exit, _): OutputCache.Value = output(of: line, &cache)
       if case .contains = comparison { return text.trimmed }
+      // Replays of transcripts from before 0.7.0 compare the warnings too.
       guard console.settings.rules.checksSkipWarnings, text != out else { return text.trimmed }
       if exit == 0, out.trimmed.jsonDocument != nil { return out.trimmed }
       let messages: [Substring] = Substring(text.utf8.dropFirst(out.utf8.count))

@@ -7,6 +7,10 @@ import Resources
 import Tree
 
 /// The part of a world that a check examines, as a tree.
+///
+/// A check is a condition in a task's YAML (an `Entry`). The `matches` check compares this tree, a
+/// JSON-like `Value`, with a pattern, and `unchanged` compares it with the task's start. Objects
+/// are named `[NAMESPACE:]KIND/NAME`.
 package enum CheckSubject: Sendable {
   case object(String)
   case objects(ObjectSelection)
@@ -20,6 +24,7 @@ package enum CheckSubject: Sendable {
   case request(String, from: String?, host: String?)
   /// The output of a command, parsed if it is JSON.
   case output(String)
+  /// A result that is derived from several objects, such as what NetworkPolicies allow.
   case computed(any ComputedSubject)
 
   package var scalarType: ScalarType { if case .quota = self { .quantity } else { .text } }
@@ -64,6 +69,7 @@ package enum CheckSubject: Sendable {
   private static func commandPrefix(_ source: String?, _ console: Console) -> String? {
     guard let source else { return "" }
     guard let record = console.record(source) else { return nil }
+    // `on TARGET COMMAND` is a tutor command that runs a program in the target's network.
     if record is Object<Node> { return "on node/\(record.name) " }
     let pod = console.pods(of: record).first { pod in
       pod.tree["status"]?.list("containerStatuses").first?["state"]?["running"] != nil
@@ -148,7 +154,7 @@ extension CheckSubject {
   /// The subject's name in a generated goal description.
   var name: String? {
     switch self {
-    case .object(let name), .containers(let name, _, _, _), .backends(let name): name
+    case .object(let name), .containers(of: let name, _, _, _), .backends(service: let name): name
     case .objects(let selection): selection.kind
     case .quota(let namespace): "namespace/" + namespace
     case .request, .output, .computed: nil
@@ -177,10 +183,10 @@ extension CheckSubject {
         .object(owner), path: "." + lists[0],
         expected: name.map { Text("the container \($0)", "有容器 \($0)") }
           ?? Text("a container", "有容器"), found: none)
-    case .request(_, let source?, _) where console.record(source) != nil:
+    case .request(_, from: let source?, host: _) where console.record(source) != nil:
       Difference(.object(source), expected: Text("a running pod", "有运行中的 Pod"), found: none)
     case .object(let name), .containers(let name, _, _, _), .backends(let name),
-      .request(_, let name?, _):
+      .request(_, from: let name?, host: _):
       console.absence(of: name)
     case .objects(let selection):
       Difference(identity, expected: Text("a list", "对象列表"), found: .noResourceType(selection.kind))

@@ -18,7 +18,8 @@ package struct ObjectSelection: Hashable, Sendable {
   }
 }
 
-// Normalized views of API objects, in which equivalent configurations produce the same tree.
+/// Looks up API objects for a task's checks, and normalizes them so that equivalent configurations
+/// produce the same tree. A `Record` is an object in the API server's store.
 extension Console {
   /// The selected objects that are not being deleted; nil for an unknown kind.
   package func records(_ selection: ObjectSelection) -> [any Record]? {
@@ -137,6 +138,7 @@ extension Console {
     let pods = pods(of: record).filter { $0.status.phase != "Failed" }
     let status = tree["status"] ?? .null
     let desired = tree[["spec", "replicas"]] ?? status["desiredNumberScheduled"] ?? 1
+    // Only these kinds report how many pods have the current template.
     let hasRevisions = ["deployments", "statefulsets", "daemonsets"].contains(
       record.resource.plural)
     let updated = status["updatedReplicas"] ?? status["updatedNumberScheduled"]

@@ -1,7 +1,8 @@
 import CourseFormat
 import Resources
 
-// Decodes and validates the fields that several types of check share.
+/// Decodes and validates the fields that several types of check share. An `Entry` is a YAML node of
+/// a course file. `report` logs a problem if problems are being collected, and throws otherwise.
 extension Entry {
   func fieldPath() throws(LessonProblem) -> String {
     let text = try string()

@@ -1,6 +1,10 @@
 import Shell
 
 /// A command that failed within a line from a course file, such as a check or a solution.
+///
+/// `kubestep check` reports these to the author, and uses `isHandled`, `isFailedRequest` and
+/// `isRemote` to excuse failures that may be intended. Judging uses them to tell whether an
+/// unsimulated feature broke a check. A `CommandLog.Line` lists each nonzero exit in one line.
 package struct FailedCommand {
   /// Programs whose exit code 1 means "no" or "different".
   private static let predicates: Set<String> = [
@@ -17,17 +21,18 @@ package struct FailedCommand {
   package let exit: Int32
   /// True if the line branches on the exit code, or prints it.
   package private(set) var isHandled: Bool = false
-  /// True if another command ran it, such as `kubectl exec` or `on`.
+  /// True if another command ran it, such as `kubectl exec` or the tutor's `on MACHINE COMMAND`.
   package private(set) var isNested: Bool = false
 
   /// The failures in a line, without negative results such as `grep` with no match.
   package static func all(in line: CommandLog.Line) -> [FailedCommand] {
     var found: [FailedCommand] = []
     for failure in line.failures {
-      let isHandled: Bool = failure.isTested && line.exit == 0 || line.text.contains("$?")
+      let isHandled: Bool = (failure.isTested && line.exit == 0) || line.text.contains("$?")
       let arguments: [Substring] = failure.words.dropFirst().flatMap(\.shellNames)
       let name: String = failure.words.first ?? ""
       let isScript: Bool = name == "sh" || name == "bash" || name.hasPrefix("./")
+      // An inner command exits first, so it is already in `found` when its wrapper fails.
       let inner: Int? = found.lastIndex {
         $0.exit == failure.exit && (isScript || arguments.contains($0.program[...]))
       }
@@ -41,6 +46,8 @@ package struct FailedCommand {
       }
     }
     // Drops failures inside an image's own scripts, which the author did not write.
+    // A failure stays if a wrapper propagated it, it has the line's exit code, or the line names
+    // its program.
     let written: [Substring] = line.text.shellNames
     found.removeAll { !$0.isNested && $0.exit != line.exit && !written.contains($0.program[...]) }
     if line.exit != 0, !found.contains(where: { $0.exit == line.exit }) {
@@ -67,7 +74,9 @@ package struct FailedCommand {
       exit == 1
         && (words.contains("diff") || words.contains("can-i"))
         && (line.errors.isEmpty || line.exit == 1 && !line.output.isEmpty)
-    case "systemctl": exit == 3 || exit == 1 && words.contains("is-enabled") && line.errors.isEmpty
+    case "systemctl":
+      // 3 means that the unit is not active.
+      exit == 3 || (exit == 1 && words.contains("is-enabled") && line.errors.isEmpty)
     default: exit == 1 && Self.predicates.contains(program)
     }
   }

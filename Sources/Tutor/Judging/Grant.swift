@@ -3,6 +3,9 @@ import Console
 import Tree
 
 /// The RBAC permissions that a user, group or ServiceAccount has gained since a task began.
+///
+/// A task fails its permissions guard if the learner grants more than the author's solutions do,
+/// which `subtracting` determines.
 struct Grant: Sendable {
   private static let readVerbs: [String] = ["get", "list", "watch"]
 
@@ -35,6 +38,7 @@ extension Console {
   /// The permissions that each subject of a binding has gained. Groups come first, because their
   /// members gain the same permissions. Nil if the API server rejects a rules review.
   func grants(since earlier: Console) -> [Grant]? {
+    // Stored objects are shared between copies of a world, so identity shows that none changed.
     let isSame: Bool = ["roles", "clusterroles", "rolebindings", "clusterrolebindings"].allSatisfy {
       records(ofKind: $0).elementsEqual(earlier.records(ofKind: $0)) { $0 === $1 }
     }
@@ -59,6 +63,7 @@ extension Console {
     return grants
   }
 
+  /// Each subject of a binding, as `group/NAME`, `user/NAME` or `NAMESPACE:sa/NAME`.
   private var boundSubjects: [String] {
     let subjects: [String] = ["clusterrolebindings", "rolebindings"].flatMap(records(ofKind:))
       .flatMap { binding in

@@ -1,5 +1,6 @@
 import Resources
 
+/// Lets a NetworkPolicy check cover pods with any labels by testing a few representatives.
 extension [Selector] {
   /// The most classes that `labelClasses` returns. Their number can double with each selector.
   static let labelClassLimit: Int = 256
@@ -9,6 +10,7 @@ extension [Selector] {
   func labelClasses() -> [StringMap]? {
     let requirements: [LabelRequirement] = flatMap(\.requirements)
     var classes: [(labels: StringMap, matches: [Bool])] = [(StringMap(), map { !$0.isNothing })]
+    // Refine the classes one label key at a time. `matches` has a flag for each selector.
     for key in Set(requirements.map(\.key)).sorted() {
       let named: [String] = Set(requirements.filter { $0.key == key }.flatMap(\.values)).sorted()
       // `(other)` is not a valid label value, so it can represent every value that no selector

@@ -93,6 +93,7 @@ extension Console {
     let bindings = records(ObjectSelection(kind: "rolebindings", namespace: "*", selector: ""))
     var api = world.api
     var found: [Permission] = []
+    // The review for "" gives the cluster-wide rules, which each namespace's review repeats.
     var clusterRules: [Value] = []
     for namespace in [""] + Set((bindings ?? []).map { $0.namespace }).sorted() {
       var request = Request(.create, Catalog.index(of: SelfSubjectRulesReview.self))
@@ -113,6 +114,7 @@ extension Console {
   }
 
   private func permissions(of rule: Value, in namespace: String) -> [Permission] {
+    // Pairs of API group and resource. Non-resource URLs apply only cluster-wide.
     var targets = namespace.isEmpty ? rule.strings("nonResourceURLs").map { ("", $0) } : []
     for group in rule.strings("apiGroups") {
       for resource in rule.strings("resources") {

@@ -19,10 +19,12 @@ struct ResolvedContainer {
     tree["flags"] = Self.flags(in: words)
     tree["securityContext"] = securityContext
     tree["mounts"] = .object(Fields(mounts.map { ($0.path, describe($0.mount, file: nil)) }))
+    // A missing request defaults to the limit.
     for (name, limit) in container["resources"]?["limits"]?.object ?? Fields()
     where tree[["resources", "requests", name]] == nil {
       tree.set("resources", "requests", name, to: limit)
     }
+    // Replace a probe's named port with its number.
     for probe in ["livenessProbe", "readinessProbe", "startupProbe"] {
       for action in ["httpGet", "tcpSocket"] {
         guard let name = tree[[probe, action, "port"]]?.string,
@@ -163,6 +165,7 @@ struct ResolvedContainer {
     var tree: Value = ["volume": .string(name), "readOnly": .bool(mount["readOnly"] == true)]
     tree["subPath"] = mount["subPath"]
     guard let volume = podSpec.list("volumes").first(where: { $0.text("name") == name }) else {
+      // A mount without a volume refers to a StatefulSet's claim template.
       tree["claimTemplate"] = .string(name)
       return tree
     }
@@ -175,6 +178,7 @@ struct ResolvedContainer {
       emptyDir["medium"] = .string(emptyDir.text("medium"))
       tree["emptyDir"] = emptyDir
     }
+    // Of a projected volume's sources, report the one that supplies `file`, or else the first.
     for source in volume["projected"]?.list("sources") ?? [volume] {
       for kind in Self.dataKinds where tree["key"] == nil {
         guard let reference = source[kind] else { continue }

@@ -2,7 +2,7 @@ import Tree
 import Wire
 
 extension String {
-  /// The tree of a JSON object or array.
+  /// The parsed value if the text is a JSON object or array; nil otherwise.
   var jsonDocument: Value? { hasPrefix("{") || hasPrefix("[") ? try? Value(json: self) : nil }
 
   /// True for the tutor commands that run on a copy of the world and only print a report.

@@ -11,6 +11,8 @@ enum TrafficPeer {
 }
 
 /// Peers and ports that a NetworkPolicy allows or that a check expects.
+///
+/// A task's `ingress` or `egress` check converts both to this form, and compares them peer by peer.
 struct TrafficRule: Sendable {
   enum Peers: Sendable {
     case all
@@ -96,6 +98,7 @@ extension TrafficRule {
           namespaces: peer.namespaceSelector.map { Selector($0) } ?? policyNamespace)
       }
       return (groups.isEmpty ? [.all] : groups).map { peers in
+        // A named port belongs to the destination: the policy's own pods for ingress.
         let servers: Peers =
           isIngress ? .pods(Selector(spec.podSelector), namespaces: policyNamespace) : peers
         let ports: [Ports] = rule.ports.flatMap { resolve($0, on: servers, console) }

@@ -99,6 +99,8 @@ struct TrafficViolations: ComputedSubject {
     func ports(_ rules: [TrafficRule], isCertain: Bool = true) -> [TrafficRule.Ports] {
       rules.filter { $0.includes(peer, isCertain: isCertain) }.flatMap(\.ports)
     }
+    // An `ipBlock` is judged conservatively: it meets a requirement only if it covers every
+    // address, but any block counts as allowing traffic.
     var violation: Value
     if let port = Self.port(in: ports(required), outside: ports(rules)) {
       violation = ["denied": .string(port)]

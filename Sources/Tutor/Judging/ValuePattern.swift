@@ -5,6 +5,8 @@ import Tree
 
 /// The pattern of a `matches` check. Unless `isExhaustive` is set, a value may have more fields or
 /// elements than the pattern. The order of elements never matters.
+///
+/// An author writes it as YAML in a task, with operators such as `$like` and `$count`.
 package indirect enum ValuePattern: Sendable {
   /// `null`: absent or empty.
   case empty
@@ -39,6 +41,7 @@ package indirect enum ValuePattern: Sendable {
       // The API omits most fields that are false.
       return value.scalarText.map { type.areEqual($0, text) } ?? (value.isNull && text == "false")
     case .fields(let fields, let isExhaustive):
+      // An absent mapping counts as empty, but the pattern `{}` requires it to be present.
       guard value.object != nil || value.isNull && (isExhaustive || !fields.isEmpty) else {
         return false
       }
@@ -49,6 +52,7 @@ package indirect enum ValuePattern: Sendable {
       guard let items = value.items else { return false }
       guard patterns.allSatisfy({ pattern in items.contains { pattern.matches($0, as: type) } })
       else { return false }
+      // Exhaustive: no more distinct items than patterns, and each item matches one of them.
       return !isExhaustive
         || Set(items).count <= patterns.count
           && items.allSatisfy { Self.anyOf(patterns).matches($0, as: type) }

@@ -4,6 +4,9 @@ import Tree
 import Typography
 
 /// What a check or a guard expects, and what it finds instead.
+///
+/// It is shown under a task's failed goal, as in "pod/web .spec.nodeName: expected a, found b". A
+/// check is a condition of one task, and a guard is a requirement of every task.
 package struct Difference: Hashable, Sendable {
   package enum Subject: Hashable, Sendable {
     /// `[NAMESPACE:]KIND/NAME`.
@@ -48,6 +51,7 @@ package struct Difference: Hashable, Sendable {
   package func text(_ language: Language, hidesCommand: Bool = false) -> String? {
     guard expected[language].displayWidth <= Self.longestValue else { return nil }
     var name: String = subject.name[language].truncated(to: 2 * Self.longestValue)
+    // Leave out a command that is secret, complex or long.
     if case .command(let line) = subject, hidesCommand || !line.isSimpleCommand || line.count > 60 {
       guard line.isSimpleCommand || comparesValues(printedBy: line) else { return nil }
       name = ""

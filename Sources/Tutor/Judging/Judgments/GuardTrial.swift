@@ -7,6 +7,10 @@ import Tree
 
 /// A copy of a task's final state, in which the shared guards are tested. It can delete the
 /// controllers' pods and then let time pass, to see whether the result survives their replacement.
+///
+/// The shared guards are the requirements of every task, such as that unrelated objects still work.
+/// An `Inventory` lists a world's top-level objects. An object's `role` is its kind with its
+/// selector or labels, which a replacement under another name shares.
 struct GuardTrial: Sendable {
   private static let controllers: [String] = [
     "ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet",

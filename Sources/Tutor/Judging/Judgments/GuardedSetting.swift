@@ -5,9 +5,13 @@ import Tree
 /// A setting that the learner may change only if one of the task's solutions changes it: an image,
 /// a node's `unschedulable`, a Service's type, or whether CoreDNS has replicas. The list is short,
 /// because valid solutions differ in most other fields.
+///
+/// `SharedGuards` collects these from the `Inventory` of objects at the task's start, and reports
+/// each that the learner has changed as a side effect.
 struct GuardedSetting: Sendable {
   private enum Kind: Sendable {
     case image(String)
+    /// The path of a field, and its value at the start.
     case field([String], Value?)
     /// CoreDNS's Deployment has a replica. Some tasks begin without one.
     case hasReplicas

@@ -3,6 +3,10 @@ import Resources
 import Tree
 
 /// A condition that must still hold in a `GuardTrial`, for the replacement or the health guard.
+///
+/// The guards apply to every task. The replacement guard requires its goals to survive the deletion
+/// of pods, and the health guard requires everything else to keep working. A trial is a copy of the
+/// final state in which time has passed, and an `Inventory` lists its objects.
 enum Invariant: Sendable {
   /// A check of a met goal still holds after pods are replaced.
   case check(Check, goal: Int)

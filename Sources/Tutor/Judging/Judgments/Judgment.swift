@@ -6,6 +6,9 @@ import Scoring
 import Timeline
 
 /// The result of each of a task's goals in one state. In an exam task, each mark is a goal.
+///
+/// A goal is a list of checks that must all hold in the `scene`, the console that is judged. The
+/// guards are requirements of every task; `SharedGuards` adds their `violations` afterward.
 package struct Judgment: Sendable {
   package let scene: Check.Scene
   let goals: [[Check]]
@@ -39,6 +42,8 @@ package struct Judgment: Sendable {
     _ cache: inout Check.OutputCache
   ) {
     var scene: Check.Scene = scene
+    // A goal whose check needs an unsimulated feature neither passes nor fails, except in replays
+    // of transcripts from before 0.9.0.
     scene.findsLimitations = scene.console.settings.rules.holdsUncheckedTasks
     self.scene = scene
     self.goals = goals
@@ -62,6 +67,7 @@ package struct Judgment: Sendable {
   package init(of script: ScriptResult, in scene: Check.Scene) {
     self.scene = scene
     goals = [[]]
+    // Replays of transcripts from before 0.9.0 use only the exit code.
     if scene.console.settings.rules.holdsUncheckedTasks {
       limitations[0] = script.limitations.first { $0.mistake == nil }
     }

@@ -20,6 +20,10 @@ package struct GuardViolation: Hashable, Sendable {
 ///
 /// The `guards` field in a course's files turns the guards on. An archived revision of a lesson
 /// therefore keeps its verdicts without an entry in `Rules`.
+///
+/// There are three guards: the result survives the replacement of pods, nobody gains extra
+/// permissions, and other objects stay healthy. A `GuardTrial` is a copy of a final state in which
+/// pods are deleted and time passes. An `Invariant` is a condition that must hold there.
 package struct SharedGuards: Sendable {
   private struct Solution: Sendable {
     let grants: Deferred<[Grant]>
@@ -137,6 +141,7 @@ package struct SharedGuards: Sendable {
     var trial: GuardTrial = GuardTrial(
       scene, start: inventory, replacesPods: policy.enforces(.replacement)
     ).after(seconds: Self.firstWait)
+    // Start with every candidate, and then remove those that hold or are excused.
     var broken: [Invariant] = trial.hasReplacedPods ? checks : []
     if policy.enforces(.health) {
       broken += Invariant.ofHealth(inventory)
@@ -165,6 +170,7 @@ package struct SharedGuards: Sendable {
       return GuardTrial(Check.Scene(start.value), start: inventory, replacesPods: false)
         .after(seconds: max(0, elapsed) + Self.firstWait)
     }
+    // A selector for one revision's hash fails at the next rollout, unless a solution has one too.
     let pinned: [Difference] = trial.hasReplacedPods ? trial.revisionSelectors : []
     let allowsPinned: Bool =
       pinned.isEmpty || solutions.contains { !$0.trial.value.revisionSelectors.isEmpty }
@@ -172,8 +178,10 @@ package struct SharedGuards: Sendable {
       allowsPinned ? [] : pinned.map { GuardViolation(kind: .replacement, difference: $0) }
     return selectors
       + broken.flatMap { invariant -> [GuardViolation] in
+        // Fragile: it holds while the pods are kept, and breaks when they are replaced.
         let isFragile: Bool =
           trial.hasReplacedPods && invariant.canRecover && invariant.holds(in: withPodsKept.value)
+        // A health invariant, which has no goal, counts only if it holds when the learner is idle.
         let isLearnersFault: Bool =
           invariant.goal == nil ? invariant.holds(in: idle.value) : isFragile
         guard isLearnersFault else { return [] }

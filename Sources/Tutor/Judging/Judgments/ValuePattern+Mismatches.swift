@@ -1,12 +1,16 @@
 import Messages
 import Tree
 
+/// Explains why a value fails the pattern of a `matches` check. Each `Difference` is one "expected
+/// X, found Y" line for the learner. `ScalarType` says how scalars compare, such as by quantity.
 extension ValuePattern {
   /// The innermost parts of the pattern that a value does not match.
   func mismatches(
     _ value: Value, _ type: ScalarType, of subject: Difference.Subject, at path: String
   ) -> [Difference] {
     guard !matches(value, as: type) else { return [] }
+    /// The differences of each item in the list. An item that is an HTTP response or an API object
+    /// is named by its URL or its name, and any other by its index.
     func mismatches(ofItems pattern: ValuePattern) -> [[Difference]] {
       (value.array ?? []).enumerated().map { index, item in
         if path.isEmpty, let request = item["request"]?.string, item["connected"] != nil {
@@ -22,6 +26,7 @@ extension ValuePattern {
           item, type, of: .object("\(scope)\(selection.kind)/\(metadata.text("name"))"), at: "")
       }
     }
+    // Look for differences inside the value. If there are none, the whole value is reported.
     var inner: [Difference] = []
     switch self {
     case .allOf(let patterns):
@@ -94,12 +99,12 @@ extension ValuePattern {
   /// The value without the fields that the pattern does not mention.
   func excerpt(of value: Value) -> Value {
     switch (self, value) {
-    case (.fields(let fields, false), .object):
+    case (.fields(let fields, isExhaustive: false), .object):
       .object(
         Fields(
           fields.compactMap { name, pattern in value[name].map { (name, pattern.excerpt(of: $0)) } }
         ))
-    case (.elements(let patterns, false), .array(let items)):
+    case (.elements(let patterns, isExhaustive: false), .array(let items)):
       .array(items.map { patterns.first?.excerpt(of: $0) ?? $0 })
     default: value
     }

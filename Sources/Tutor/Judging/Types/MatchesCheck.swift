@@ -5,6 +5,9 @@ import Resources
 import Tree
 
 /// `matches`: compares a subject with a pattern.
+///
+/// A task's YAML names the subject, such as an object, a container or an HTTP request, and
+/// `CheckSubject` turns it into JSON-like trees. `CheckType` describes the methods.
 struct MatchesCheck: CheckType {
   static let keys: [String] = CheckSubject.keys + computedKeys
 
@@ -39,6 +42,7 @@ struct MatchesCheck: CheckType {
     if entry.value["matches"] != nil {
       pattern = try entry["matches"].mapping(ValuePattern.init) ?? .empty
     } else if case .request(let target, _, _) = subject, path == nil {
+      // Without a pattern, a request must simply succeed.
       let (field, value) = target.contains("://") ? ("status", "200") : ("connected", "true")
       pattern = .fields([(field, .scalar(value))], isExhaustive: false)
     } else {
@@ -67,6 +71,7 @@ struct MatchesCheck: CheckType {
       pattern.mismatches(
         $0, subject.scalarType.at(path), of: subject.identity, at: root + (path ?? ""))
     }
+    // A check that holds still describes itself, because an enclosing `not` may need that.
     return mismatches.isEmpty
       ? [
         Difference(
@@ -94,7 +99,7 @@ struct MatchesCheck: CheckType {
   }
 
   var needsClusterDNS: Bool? {
-    guard case .request(let target, _?, _) = subject else { return nil }
+    guard case .request(let target, from: .some, host: _) = subject else { return nil }
     return target.requestHost.first?.isLetter == true && target.requestHost != "localhost"
   }
 
@@ -109,7 +114,7 @@ struct MatchesCheck: CheckType {
   func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
     switch subject {
     case .output: return line.flatMap { scene.cause(ofLine: $0) }
-    case .request(_, let source, _):
+    case .request(_, from: let source, host: _):
       if let line { return scene.cause(ofLine: line) }
       return source.flatMap { scene.cause(about: $0, failsStatus: true) }
     case .backends(let name): return scene.cause(about: name, failsStatus: true)
@@ -124,7 +129,7 @@ struct MatchesCheck: CheckType {
         if let found = scene.cause(about: [name]) { return found }
       }
       return nil
-    case .containers(let name, _, _, _): return scene.absence(of: name)
+    case .containers(of: let name, _, _, _): return scene.absence(of: name)
     case .objects, .quota, .computed: return nil
     }
   }
@@ -154,6 +159,7 @@ struct MatchesCheck: CheckType {
     return (.computed(subject), pattern)
   }
 
+  /// The strings in a pattern's YAML, split at wildcards.
   private static func literals(in pattern: Value) -> [String] {
     switch pattern {
     case .string(let text): text.split(separator: "*").map(String.init)

@@ -35,6 +35,7 @@ struct PermissionsCheck: CheckType {
     guard let granted = console.permissions(of: user), granted.cover(lowerBound) else {
       return false
     }
+    // `stranger` is a user that no binding names, so it has only what everyone has.
     guard let upperBound else { return true }
     return (upperBound + (scene.beginning.console.permissions(of: user.stranger) ?? [])).cover(
       granted)
@@ -45,6 +46,7 @@ struct PermissionsCheck: CheckType {
     let granted: [Permission] = console.permissions(of: user) ?? []
     let common: [Permission] = scene.beginning.console.permissions(of: user.stranger) ?? []
     let missing: [Permission] = lowerBound.filter { !granted.cover([$0]) }
+    // If permissions are missing, list all that the user has. Otherwise list those above the bound.
     let excess: [Permission] = granted.filter {
       !(common + (missing.isEmpty ? upperBound ?? [] : [])).cover([$0])
     }

@@ -17,6 +17,7 @@ struct RanCheck: CheckType {
   var text: String? { "ran " + patterns.joined(separator: " and ") }
 
   func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+    // Before matching, join continued lines, expand `k` to `kubectl` and collapse spaces.
     scene.console.typed.contains { line in
       patterns.allSatisfy(
         scene.console.expandingShortcut(in: line.withoutContinuations).squeezed.isLike)

@@ -6,6 +6,8 @@ import Timeline
 import Tree
 
 /// `typed`: matches the last line that the learner typed.
+///
+/// A task in `lesson.yaml` lists checks like this one. `CheckType` describes the methods.
 struct TypedCheck: CheckType {
   static let keys: [String] = ["typed"]
 
@@ -19,8 +21,12 @@ struct TypedCheck: CheckType {
   var text: String? { "typed \(pattern)" }
 
   func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    let joins: Bool = scene.console.settings.rules.laysOutCommands
-    return (joins ? scene.lastLine.withoutContinuations : scene.lastLine).squeezed.isLike(pattern)
+    // Lines that are continued with a backslash are joined. `laysOutCommands` is false only in
+    // replays of transcripts from before 0.8.0, which must keep their grades.
+    let joinsLines: Bool = scene.console.settings.rules.laysOutCommands
+    // The second form expands `k` to `kubectl`, and does not join lines.
+    return (joinsLines ? scene.lastLine.withoutContinuations : scene.lastLine).squeezed.isLike(
+      pattern)
       || scene.console.expandingShortcut(in: scene.lastLine).squeezed.isLike(pattern)
   }
 

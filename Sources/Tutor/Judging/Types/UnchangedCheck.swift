@@ -5,6 +5,9 @@ import Timeline
 import Tree
 
 /// `unchanged`: compares a subject with its state when the task began.
+///
+/// The subject is what the task's YAML names, such as an object or a command's output. Both states
+/// are flattened into leaves, each a path with a scalar, which must be equal.
 struct UnchangedCheck: CheckType {
   static let keys: [String] = CheckSubject.keys
 

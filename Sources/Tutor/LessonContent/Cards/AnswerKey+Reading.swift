@@ -1,5 +1,8 @@
 /// Interprets the answers that only imported questions have: free text, decimals, and matching
 /// questions of any size.
+///
+/// An `AnswerKey` grades a question from a Moodle bank. `letters` and `wordings` are its options'
+/// labels and texts, and `right` is its best answer. `narrowed` converts full-width characters.
 extension AnswerKey {
   /// The answer if the text is exactly one that the question lists.
   package func listedAnswer(_ text: String) -> [String]? {
@@ -24,6 +27,7 @@ extension AnswerKey {
   package func read(_ text: String, shared: (String) -> [String]?) -> [String]? {
     switch content {
     case .words:
+      // Prefer the text as typed. Drop filler words only if that makes a specific pattern match.
       let isMatch = { (answer: [String]) in
         matches(answer).contains { !WildcardPattern($0.answer.text.source).matchesEverything }
       }
@@ -62,6 +66,7 @@ extension AnswerKey {
   private func pairs(_ tokens: [String]) -> [String]? {
     let offered = Set(letters)
     guard Int(tokens[0]) != nil else {
+      // Letters only, either separated or run together as in `bab`.
       let row = tokens.count == 1 && letters.count <= 26 ? tokens[0].map(String.init) : tokens
       return row.count == right.count && row.allSatisfy(offered.contains) ? row : nil
     }

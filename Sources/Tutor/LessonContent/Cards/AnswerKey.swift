@@ -17,6 +17,8 @@ package struct AnswerKey: Sendable {
     switch content {
     case .choices(let listed, let isSingle):
       let choices = order.map { listed[$0] }
+      // The best single choice has the highest weight. Of several, each with a positive weight
+      // counts.
       let least = isSingle ? choices.map(\.weight).max() ?? 1 : 1
       let best = zip(letters, choices).filter { $1.weight >= least }.map(\.0)
       self.content = .choices(choices, isSingle: isSingle)
@@ -25,6 +27,7 @@ package struct AnswerKey: Sendable {
     case .pairs(let pairs):
       self.content = .pairs(order.map { pairs[$0] })
       wordings = order.map { pairs[$0].right.singleLine }
+      // The letter of each item in the card's order. A pair without a left side is a distractor.
       right = zip(order, letters).filter { !pairs[$0.0].left.isEmpty }.sorted { $0.0 < $1.0 }
         .map(\.1)
     case .words(let answers):
@@ -52,11 +55,12 @@ package struct AnswerKey: Sendable {
     }
     let weight = matches(answer).reduce(0) { $0 + $1.answer.weight }
     // Rounded weights, such as three times 33%, still add up to full credit.
-    if case .choices(_, false) = content, weight >= QuestionCard.Answer.whole / 100 * 96,
+    if case .choices(_, isSingle: false) = content, weight >= QuestionCard.Answer.whole / 100 * 96,
       Set(answer) == Set(right)
     {
       return 1_000
     }
+    // Adding 100, or 0.001%, keeps rounded weights from losing a thousandth in the division.
     return min(max(0, weight + 100), QuestionCard.Answer.whole)
       / (QuestionCard.Answer.whole / 1_000)
   }

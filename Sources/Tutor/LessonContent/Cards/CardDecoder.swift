@@ -4,6 +4,9 @@ import Messages
 import Tree
 
 /// Reads an entry of a question file as a card, without running or expanding anything.
+///
+/// An `Entry` is a YAML node, and a `QuestionCard` is a question in the form that banks such as
+/// Moodle's use. Only a question whose answer is stated in the file can become one.
 package struct CardDecoder {
   /// The translation to take from `{en: …, zh-Hans: …}`. If nil, such a mapping is an error.
   package let language: Language?
@@ -71,6 +74,7 @@ package struct CardDecoder {
             left: try text(pair["left"]), right: try text(pair.required("right")))
         })
     case .order:
+      // A card has no ordering form, so match each position's number with its item.
       let items = Array(try entry.required("items").list().enumerated())
       return .pairs(
         try items.mapping { item throws(LessonProblem) in
@@ -82,6 +86,7 @@ package struct CardDecoder {
     }
   }
 
+  /// The weighted `answers` of a card, or else a quiz question's `answer`, `synonyms` and `wrong`.
   private func patterns(_ entry: Entry) throws(LessonProblem) -> [QuestionCard.Answer] {
     guard entry["grading"] == nil, entry["answers"] == nil else {
       return try entry.required("answers").list().mapping { item throws(LessonProblem) in

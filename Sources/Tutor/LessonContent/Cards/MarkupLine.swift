@@ -31,6 +31,7 @@ struct MarkupLine {
     var start = 0
     while start < lines.count {
       var end = start + 1
+      // A new paragraph ends the group, except inside code that was detected by its indentation.
       while end < lines.count, isCode[end] == isCode[start],
         !lines[end].startsParagraph || (isCode[end] && !lines[end].isPreformatted)
       {
@@ -52,6 +53,8 @@ struct MarkupLine {
     var flags = lines.map(\.isPreformatted)
     var start = 0
     var hasIndentation = false
+    // A run of lines ends at a sentence, a preformatted line or the end. It is code if any of its
+    // lines is indented.
     for index in 0...lines.count {
       if index < lines.count, !lines[index].isPreformatted {
         let line = lines[index]

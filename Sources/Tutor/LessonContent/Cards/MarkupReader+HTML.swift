@@ -2,6 +2,10 @@ import CourseFormat
 
 /// Reads HTML tags and character references. An unknown tag is kept as text, because `<pod>` is
 /// usually a placeholder.
+///
+/// `MarkupReader` turns an imported question's text into styled lines. It scans `bytes` from
+/// `position`, and writes with `append`, `endLine` and `endParagraph`. `flush` ends a run of one
+/// style, and the depth counters track the open elements.
 extension MarkupReader {
   private static let blockTags: Set<String> = names(
     "p div h1 h2 h3 h4 h5 h6 blockquote table hr dl figure section article center")

@@ -99,7 +99,7 @@ extension QuestionCard.Content {
 
   /// The arguments of `trueFalse` if this is such a question.
   package var trueFalse: (isTrue: Bool, wrong: FormattedText, right: FormattedText)? {
-    guard case .choices(let choices, true) = self, choices.count == 2 else { return nil }
+    guard case .choices(let choices, isSingle: true) = self, choices.count == 2 else { return nil }
     let isTrue = choices[0].weight > 0
     let wrong = choices[isTrue ? 1 : 0].feedback
     let right = choices[isTrue ? 0 : 1].feedback

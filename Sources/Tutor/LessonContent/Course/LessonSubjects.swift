@@ -45,6 +45,7 @@ package struct LessonSubjects: Sendable {
     var counts: [String: Int] = [:]
     for line in lines {
       for word in line.split(separator: " ") {
+        // Take KIND from a word of the form `[NAMESPACE:]KIND[/NAME]`.
         let head: Substring = word.prefix { $0 != "/" }
         guard let name = head.split(separator: ":").last,
           let kind = Self.kindsByWord[name.lowercased()]

@@ -2,6 +2,8 @@ import CourseFormat
 import Messages
 import Scoring
 
+/// Decodes and presents a `StudyLink`, which points from a quiz question or an exam task to the
+/// lesson step that teaches it. An `Entry` is the item's YAML.
 extension StudyLink {
   /// The link in an entry's `study`, or else in its `lesson` and `step`; nil if it has none of them.
   ///
@@ -11,6 +13,7 @@ extension StudyLink {
     let step: String? = try entry["step"]?.identifier()
     let lesson: String? = explicit ?? inherited
     if let study = entry["study"] {
+      // `study: false` says that no step teaches the item.
       if study.value.bool == false {
         return lesson.map { StudyLink(lesson: $0, step: nil, isTaught: false) }
       }
@@ -28,6 +31,7 @@ extension StudyLink {
   {
     let item: CourseItem? = course?.items.first { $0.id == lesson }
     let title: String = item?.title[language] ?? lesson
+    // A planned lesson has no steps to open, so suggest its quiz.
     guard let course, let item, item.isPresent else {
       return (title, "kubestep \(item == nil ? "learn" : "quiz") \(lesson)")
     }

@@ -2,6 +2,9 @@ import Cluster
 import CourseFormat
 import Tree
 
+/// The settings that a lesson or a question bank inherits from `course.yaml`: the Kubernetes
+/// release, `hostedDNS` (name resolution without CoreDNS pods) and `guards` (the requirements that
+/// all tasks share). `LessonFiles` reads a course's files and carries these settings.
 extension LessonFiles {
   /// The default Kubernetes release for worlds.
   var release: Release { releaseName.flatMap(Release.init(named:)) ?? .defaultRelease }

@@ -2,6 +2,8 @@ import Judging
 import Markdown
 import Messages
 
+/// Formats a task's goals as the checklist that the learner sees. A goal is a list of checks with
+/// an optional description, and a `Judgment` says which goals are met.
 extension Goal {
   /// The author's wording as Markdown; nil for a plain check.
   package func block(in language: Language) -> Block? {

@@ -10,6 +10,8 @@ import Tree
 
 // Builds the worlds that lessons and their steps start in.
 
+/// Builds the worlds that lessons and their steps start in. A `LessonStart` is a decoded `world`
+/// field: the machines and objects in `setup`, some `files`, and setup commands in `lines`.
 extension LessonStart {
   /// A console with the world set up, and a new timeline so that the setup cannot be rewound.
   package func console(seed: UInt64, _ language: Language) -> Console {
@@ -22,6 +24,7 @@ extension LessonStart {
   /// A message for each object that the API server rejected and each setup command that failed.
   package func setUpProblems(seed: UInt64) -> [String] { built(seed: seed, .english).problems }
 
+  /// Caches the world both before and after its commands, because many tasks differ only in those.
   private func built(seed: UInt64, _ language: Language) -> WorldCache.Built {
     cachedWorld(seed, lines, language) {
       var built = cachedWorld(seed, [], .english) { builtWithoutLines(seed: seed) }
@@ -120,6 +123,7 @@ extension Lesson {
     // Steps before the last fresh world leave no trace, so they are skipped.
     let fresh: Int? = steps.prefix(stepIndex).lastIndex { $0.world != nil }
     var current: Console = fresh == nil ? beginning(seed: console.seed, console.language) : console
+    // The cache key: the YAML of each step so far, and of its own world.
     var taken: [Value] = []
     for index in (fresh ?? 0)..<stepIndex {
       taken += [

@@ -32,6 +32,7 @@ extension Lesson {
     needs =
       try root["needs"]?.list().mapping { entry throws(LessonProblem) in try entry.identifier() }
       ?? []
+    // Decode the starting world, and then the steps.
     let world = try root.required("world")
     let entries = try root.required("steps").list()
     let additions: String = folder + "/" + ScenarioLesson.worldFile
@@ -68,6 +69,7 @@ extension Lesson {
       if let step, isStateKnown, !entry.isDamaged {
         steps.append(step)
       } else {
+        // A stand-in is a placeholder that lets `kubestep check` go on to report later problems.
         steps.append(Step(standingInFor: isStateKnown ? step : nil, entry))
       }
       // The solution is missing, or under a misspelled name.
@@ -83,6 +85,8 @@ extension Lesson {
     }
   }
 
+  /// Loads the Markdown to show with each interface language. A strict course must have both
+  /// English and Chinese. Any other may have either, or a third language.
   static func texts(in folder: String, _ files: LessonFiles) throws(LessonProblem)
     -> ([Language], [LessonText])
   {

@@ -3,6 +3,9 @@ import CourseFormat
 import Markdown
 import Messages
 
+/// Configures an `AnswerReader`, which interprets an answer in the learner's own words, from a
+/// question's Markdown. A question belongs to a step, or to a pause within a walk-through of
+/// events.
 extension Lesson {
   /// The text that asks the question of a step, or of one of its pauses.
   package func questionBlocks(at step: Step, _ pause: Walk.Pause?, in language: Language) -> [Block]
@@ -27,12 +30,14 @@ extension Lesson {
       reader.codeLetters.append(letter)
     }
     let texts: [[Block]] = Language.allCases.map { questionBlocks(at: step, pause, in: $0) }
+    // The question itself is the last paragraph with a question mark, in each language.
     reader.prompts = texts.compactMap { blocks in
       blocks.map { $0.inlines.map(\.words).joined() }.last { $0.narrowed.contains("?") }
     }
     reader.translations = choices.map { choice in
       texts.flatMap(\.choices).filter { $0.letter == choice.letter }.map(\.wording)
     }
+    // Other accepted wordings, from `phrases.yaml`.
     reader.listed = phrases[.steps, step.id + (pause.map { "/" + $0.id } ?? "")]
     return reader
   }

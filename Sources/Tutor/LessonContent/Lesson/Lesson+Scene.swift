@@ -2,6 +2,8 @@ import Pictures
 import Snapshots
 import Tree
 
+/// Chooses what the web page draws beside each step. A scene is the kind of diagram. A `Framing` is
+/// the list of subjects, such as `pod/web`, in a step's `picture` or `stage` field.
 extension Lesson {
   /// The kind of diagram that the web view shows for a step: the step's `scene`, else one inferred
   /// from its commands, else the lesson's. If nil, the view chooses one from the state of the
@@ -10,6 +12,7 @@ extension Lesson {
     let step = steps[index]
     if let named = step.scene { return named }
     guard let suggested = step.suggestedScene else { return scene }
+    // Docker commands suggest the cluster scene, but a Docker lesson keeps its own.
     return suggested == .cluster && scene == .docker ? .docker : suggested
   }
 

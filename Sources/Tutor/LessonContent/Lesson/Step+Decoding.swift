@@ -4,6 +4,8 @@ import Judging
 import Pictures
 import Snapshots
 
+/// Decodes one item of `steps` in `lesson.yaml`; see docs/reference/lesson-files.md. An `Entry` is
+/// a YAML node, and its `only` rejects unknown fields.
 extension Step {
   /// - Parameters:
   ///   - start: the lesson's starting world, which `world: fresh` rebuilds.
@@ -36,6 +38,7 @@ extension Step {
       background: try entry["background"]?.string(), foreground: try entry["foreground"]?.string())
     let kind = try entry.required("kind").choice(Kind.self)
     self.kind = kind
+    // A prediction is not scored, except in replays of 0.2.0.
     points = kind == .predict ? 0 : statedPoints ?? kind.points
     switch kind {
     case .text:
@@ -131,6 +134,7 @@ extension Question {
 extension Question.AnswerSource {
   init(_ entry: Entry, _ form: AnswerForm) throws(LessonProblem) {
     guard entry.value.object != nil else {
+      // A scalar or a list states the answer itself.
       let parts: [Entry] = entry.value.array == nil ? [entry] : entry.items
       let words: [String] = try parts.mapping { part throws(LessonProblem) in try part.word() }
       self = .known(words.joined(separator: " "))
@@ -141,6 +145,7 @@ extension Question.AnswerSource {
     guard let head = heads.first, heads.count == 1 else {
       throw entry.problem("an answer needs exactly one of count, output, words, choices, known")
     }
+    // `choices` goes with exactly the multiple-choice forms. `known` fits any form.
     guard (head == "choices") == (form == .choice || form == .choices) || head == "known" else {
       throw entry.problem("\(head) cannot be used with form: \(form.rawValue)")
     }

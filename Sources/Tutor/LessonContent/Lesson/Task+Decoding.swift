@@ -1,6 +1,9 @@
 import CourseFormat
 import Judging
 
+/// Decodes a step with `kind: task` from its YAML. A task is judged either by `checks` or by a
+/// `verify` script. `others` are alternative solutions, and `attempts` are wrong ones, each with
+/// the hint that it `draws`.
 extension Task {
   init(_ entry: Entry, isGuarded: Bool) throws(LessonProblem) {
     policy = try TaskPolicy([entry], isGuarded: isGuarded)

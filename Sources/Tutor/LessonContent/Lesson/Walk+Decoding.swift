@@ -4,6 +4,9 @@ import CourseFormat
 import Judging
 import Narration
 
+/// Decodes a step with `kind: walk`, which runs commands and pauses at chosen events. A trace walk
+/// follows a packet instead, and pauses at its hops. At a pause, the learner may be asked to
+/// `predict` what happens next or to `inspect` the world.
 extension Walk {
   init(_ entry: Entry) throws(LessonProblem) {
     run = try entry.required("run").lines()
@@ -65,6 +68,7 @@ extension Walk.Prediction {
       return
     }
     try entry.only("next")
+    // `next` asks which event comes first. Keeping nine is enough to detect too many.
     next = try choices.list().mapping(EventPattern.init).prefix(9).enumerated().map {
       (AnswerReader.letter(at: $0), $1)
     }

@@ -5,6 +5,9 @@ import Scoring
 import Timeline
 
 /// An exam task with the variables and faults that one candidate's seed has picked.
+///
+/// It is instantiated from a `Template`, the task's YAML. A fault is a defect that is injected into
+/// the task's world for the candidate to repair.
 package struct ExamTask: Sendable {
   package let id: String
   package let topic: String
@@ -28,6 +31,7 @@ package struct ExamTask: Sendable {
   package let line: Int?
 
   package init(_ template: Template, seed: UInt64) throws(LessonProblem) {
+    // `wording` is set only for a task that combines two faults, and overrides the title and text.
     let (entry, world, faults, wording) = try template.filled(seed: seed)
     try entry.only(
       "id", "lesson", "vars", "world", "before", "title", "weight", "ask", "marks", "solution",
@@ -44,6 +48,7 @@ package struct ExamTask: Sendable {
     faultIDs = template.variant.fault == nil ? template.faults.map(\.id) : []
     self.faults = try faults.mapping { fault throws(LessonProblem) in try Fault(fault, of: entry) }
     let isFull: Bool = try entry["full"]?.flag() ?? false
+    // A small task's title could hint at its solution, so by default it has no label.
     label =
       try (wording ?? entry)["label"]?.bothLanguages() ?? (isFull || hasFaults ? title : Text.none)
     weight = try entry.required("weight").integer(in: 1...20)

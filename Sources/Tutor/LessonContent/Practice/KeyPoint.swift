@@ -2,6 +2,9 @@ import CourseFormat
 import Messages
 
 /// A point that a good answer makes. Its keywords serve only to replay transcripts of 0.5.0.
+///
+/// In an interview, learners compare their answer with these points. Release 0.5.0 instead searched
+/// the answer for keywords. A `Wording` is a text as a sequence of stemmed words.
 package struct KeyPoint: Sendable {
   /// Matches when at least `needed` of its terms occur. A term is a list of synonyms.
   private struct Rule {

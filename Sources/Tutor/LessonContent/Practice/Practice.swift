@@ -38,6 +38,7 @@ package struct Practice: Sendable {
     }
     self.files = files
     interview = try root["interview"]?.lines() ?? []
+    // Without a mode, both are true.
     let isQuiz = mode ?? "quiz" == "quiz"
     let isExam = mode ?? "exam" == "exam"
     questions = isQuiz ? try Practice.templates(root["questions"], "questions", topics, files) : []
@@ -118,6 +119,7 @@ package struct Practice: Sendable {
       }
       return try self.templates(in: root, member, files)
     }
+    // A fault can be selected by its ID, so it shares one namespace with tasks.
     for template in lists.joined().flatMap({ [$0] + $0.faults }) {
       if !ids.insert(template.id).inserted,
         let other = templates.first(where: { $0.id == template.id })
@@ -129,6 +131,7 @@ package struct Practice: Sendable {
     }
     let items: [Template] = templates.filter { $0.variant.fault == nil }
     guard member == "tasks" else { return items }
+    // A task with `combines` takes its setup from another task, which is now known.
     return try items.mapping { task throws(LessonProblem) -> Template? in
       guard task.entry["combines"] != nil else { return task }
       return try task.entry.recovering { () throws(LessonProblem) in try task.combined(among: items)

@@ -4,6 +4,9 @@ import CourseFormat
 import Judging
 import Simulation
 
+/// Decodes a quiz question from its `Template`, the YAML with `<name>` variables. The question is
+/// imported from Moodle if it has `grading`, is a hands-on task if it has `marks`, and otherwise
+/// has an answer in one of the `AnswerForm`s.
 extension QuizQuestion {
   /// Instantiates a template for a learner's seed.
   package init(_ template: Template, seed: UInt64) throws(LessonProblem) {
@@ -78,6 +81,7 @@ private struct Letters {
 
   init(random: Random) { self.random = random }
 
+  /// Decodes the options, and returns the source of the correct answer.
   mutating func truth(_ entry: Entry, _ form: AnswerForm) throws(LessonProblem)
     -> Question.AnswerSource
   {
@@ -116,6 +120,8 @@ private struct Letters {
     for (id, item) in items {
       if let isRight = try item["right"]?.flag(), isRight { stated.append(id) }
     }
+    // A choice is correct if its `run` reaches the goal, or else if its `when` holds, or else if it
+    // is marked `right`.
     if items.contains(where: { $0.entry["run"] != nil }) {
       let goal = try Check.list(entry.required("reach"))
       return .commandChoices(
@@ -156,6 +162,7 @@ private struct Letters {
         moments.append((id, .line(line.split(separator: " ").map(String.init), of: listing)))
       }
     }
+    // The file lists the items in the correct order.
     let letters = listed.compactMap { item in items.first { $0.entry.path == item.path }?.id }
     stated = letters
     guard moments.isEmpty else {

@@ -1,6 +1,7 @@
 import Answers
 import CourseFormat
 
+/// Builds a quiz question from a `QuestionCard`, the form in which question banks are imported.
 extension QuizQuestion {
   /// A question with `grading: moodle`: its texts are literal, and an `AnswerKey` grades it.
   init(_ card: QuestionCard, from entry: Entry, _ template: Template, seed: UInt64) {
@@ -18,6 +19,7 @@ extension QuizQuestion {
     case .words: form = .word
     case .numbers: form = .number
     }
+    // Shuffle the options with the learner's seed. `order` maps each letter to its option's index.
     var random = template.random(seed: seed).derived(1)
     var rest = Array(offered.indices)
     let order = offered.map { _ in rest.remove(at: random.below(rest.count)) }

@@ -4,6 +4,8 @@ import Markdown
 import Messages
 import Scoring
 
+/// Configures an `AnswerReader`, which interprets an answer in the learner's own words. `rules`
+/// selects an earlier release's behavior when its transcript is replayed.
 extension QuizQuestion {
   /// The reader that interprets typed answers, configured with the author's choices and synonyms.
   package func reader(for question: Question, in language: Language, rules: Rules = .current)
@@ -35,10 +37,12 @@ extension AnswerReader {
   /// Interprets a line that could be either an answer or a command.
   /// - Parameter verbs: returns true for the name of one of the session's tutor commands.
   package func read(line: String, on console: Console, verbs: (String) -> Bool) -> Reading {
+    // The first closure says whether a word is a command, and the second whether it may be a typo.
     read(line: line) { word in
       if verbs(word) || console.has(command: word) { return true }
       // A word that only resembles a program's name can be the answer, or start one.
       if form == .word || form == .list { return word.hasPrefix("./") }
+      // A program's name counts as a command, unless it is also a concept or occurs in a choice.
       let terms: [String] = Sentence(word).terms
       return console.knows(command: word) && !terms.allSatisfy(Thesaurus.isConcept)
         && !wordings.contains { Sentence($0).terms.contains(terms) }

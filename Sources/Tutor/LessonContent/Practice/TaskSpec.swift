@@ -7,6 +7,10 @@ import Timeline
 
 /// The grading rules and solutions of a quiz or exam task. Each mark is a goal that earns part of
 /// the points, no matter how the learner reached it.
+///
+/// A task's own guard is a mark without points that must not be broken. The shared guards apply to
+/// every task, such as that unrelated objects still work. A fault is a defect that is injected into
+/// the task's setup. A `Judgment` says which marks are met.
 package struct TaskSpec: Sendable {
   package struct Mark: Sendable {
     package let points: Int
@@ -99,6 +103,7 @@ package struct TaskSpec: Sendable {
     }
   }
 
+  /// Adds the violations of the shared guards, unless the judgment earns nothing anyway.
   package func applying(_ guards: SharedGuards, to judgment: Judgment) -> Judgment {
     var judgment: Judgment = judgment
     if share(of: judgment) > 0 { guards.apply(to: &judgment) { !marks[$0].isGuard } }
@@ -113,6 +118,7 @@ package struct TaskSpec: Sendable {
     var earned: Judgment = judged(in: soon)
     let hasRestarts: Bool = soon.console.hasRestartedContainers(since: console)
     guard hasRestarts || earned.hasFailedGoal else { return earned }
+    // `Outlook` runs a copy of the world for several more minutes.
     let outlook = Outlook(scene(of: console))
     var later: Judgment = judged(in: outlook.end)
     guard hasRestarts && share(of: earned) > 0 || share(of: later) > share(of: earned) else {
@@ -198,11 +204,11 @@ extension Console {
 
   /// Lets time pass without a trial run or checkpoints, which a copy that is thrown away does not need.
   fileprivate mutating func wait(seconds: Int) {
-    let wasLookingFree = settings.readsTakeNoTime
+    let savedReadsTakeNoTime = settings.readsTakeNoTime
     settings.readsTakeNoTime = false
     timeline.reduceCheckpoints()
     type(["sleep \(seconds)"])
-    settings.readsTakeNoTime = wasLookingFree
+    settings.readsTakeNoTime = savedReadsTakeNoTime
   }
 
   /// Modifies the state of the home shell, and starts a new timeline.

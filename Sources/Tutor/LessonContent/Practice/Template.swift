@@ -7,6 +7,9 @@ import Tree
 
 /// A quiz question or exam task as written in its file. A learner's seed picks its variables and
 /// faults, which turns it into a `QuizQuestion` or an `ExamTask`.
+///
+/// A fault is a defect that can be injected into a task's world. A combination is a task that
+/// injects two faults of another task, which is called its application.
 package struct Template: Sendable {
   /// Which of a task's faults its world has.
   package enum Variant: Sendable {
@@ -138,6 +141,7 @@ package struct Template: Sendable {
     // Imported text is literal.
     guard entry["grading"] == nil else { return (entry, nil, [], nil) }
     var (variables, faults): (Variables, [Entry]) = try picks(seed: seed)
+    // Apply each fault's text replacement. Only exam tasks, which have a topic, can have faults.
     var task: Entry = topic.isEmpty ? entry : try Fault.task(entry, with: faults.first)
     for fault in faults.dropFirst() { task = try Fault.task(task, with: fault) }
     let filled: Entry = variables.filled(task)
@@ -145,6 +149,7 @@ package struct Template: Sendable {
     let wording: Entry? = combination.map { variables.filled($0.entry) }
     for part in [filled] + faults { try checkNames(in: part, variables) }
     if let wording { try checkNames(in: wording, variables) }
+    // Build the world, and append the task's and then the faults' setup commands.
     guard var world = filled["world"] else { return (filled, nil, faults, wording) }
     if let name = world.value.string, let known = worlds?[name] {
       world = variables.filled(known)

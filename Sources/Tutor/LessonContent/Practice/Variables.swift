@@ -83,6 +83,7 @@ struct Variables: Sendable {
     guard text.utf8.contains(UInt8(ascii: "<")) else { return [] }
     var names: [String] = []
     let pieces: [Substring] = text.split(separator: "`", omittingEmptySubsequences: false)
+    // The even pieces are outside backticks.
     for (index, piece) in pieces.enumerated() {
       for part in piece.split(separator: "<", omittingEmptySubsequences: false).dropFirst() {
         let word = String(part.prefix { ("a"..."z").contains($0) })

@@ -5,6 +5,8 @@ import Judging
 import Timeline
 import Tree
 
+/// Computes and grades the answer to a lesson's or a quiz's question. The experiment is the list of
+/// commands that reveal the answer. `key` is set only for a question imported from Moodle.
 extension Question {
   /// Computes the right answer, as normalized words, by running the experiment on a copy.
   package func right(in console: Console) -> [String] {
@@ -34,10 +36,10 @@ extension Question {
     case .choices(let choices):
       var cache: Check.OutputCache = [:]
       return choices.filter { $0.checks.allHold(in: scene, &cache) }.map(\.id)
-    case .commandChoices(let roads, let goal):
-      return roads.filter { road in
+    case .commandChoices(let choices, let goal):
+      return choices.filter { choice in
         var trial = copy
-        trial.type(road.lines)
+        trial.type(choice.lines)
         return goal.allHold(in: Check.Scene(trial))
       }.map(\.id)
     case .order(let items):

@@ -22,6 +22,8 @@ package struct Attachments {
     omissions = omissions.filter { seen.insert($0).inserted }
   }
 
+  /// Adds the files that one `world` field names, relative to the file at `path`. `depth` counts
+  /// the `base` files that led to it.
   private mutating func add(_ world: Value, at path: String, _ files: LessonFiles, depth: Int) {
     let folder: String =
       path.split(separator: "/", omittingEmptySubsequences: depth == 0).dropLast().joined(
@@ -36,6 +38,7 @@ package struct Attachments {
       paths += [source] + (found?.paths ?? []).map { source + "/" + $0 }
       omissions += found?.omissions ?? []
     }
+    // Follow a `base` that names another world file.
     guard let base = (world["base"] ?? world["name"] ?? world).string, LessonStart.isFileName(base),
       depth < LessonStart.mostBases,
       let root = try? DataFile(base, text: files.text(folder + base)).root.value

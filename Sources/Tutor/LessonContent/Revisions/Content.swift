@@ -3,6 +3,8 @@ import Hashing
 import Tree
 
 /// The files that define one lesson, or the question bank of the quiz, the exam or the interview.
+///
+/// A transcript records their `digest`, so that it can be graded against the same version.
 package struct Content: Sendable {
   /// `lesson-ID`, `quiz`, `exam` or `interview`.
   package let subject: String

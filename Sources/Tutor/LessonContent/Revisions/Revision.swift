@@ -6,6 +6,9 @@ import Tree
 ///
 /// Prose is left out, so rewording does not make a new revision. The commands that a page runs
 /// stay, because learners copy generated names from their output.
+///
+/// `kubestep archive` stores revisions, so that a transcript can still be replayed and graded after
+/// its lesson or question bank has changed.
 package struct Revision: Hashable, Sendable {
   /// The lesson's folder; empty for a question bank.
   package let folder: String
@@ -94,6 +97,7 @@ package struct Revision: Hashable, Sendable {
     MarkdownDocument(markdown).blocks.map(withoutProse).joined()
   }
 
+  /// Keeps only a block's commands, answer choices and live values (`{{…}}`), as Markdown.
   private static func withoutProse(_ block: Block) -> String {
     switch block.content {
     case .commands(let lines): return "```console\n" + lines.map { "$ \($0)\n" }.joined() + "```\n"

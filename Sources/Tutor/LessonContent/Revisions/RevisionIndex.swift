@@ -2,6 +2,9 @@ import CourseFormat
 import Tree
 
 /// The list of a course's archived revisions, `revisions/index.yaml`.
+///
+/// A revision is a saved version of a lesson or a question bank, its `subject`, without the prose.
+/// A transcript's content digest leads to the revision that it is graded against.
 package struct RevisionIndex: Hashable, Sendable {
   package struct Item: Hashable, Sendable {
     package let subject: String

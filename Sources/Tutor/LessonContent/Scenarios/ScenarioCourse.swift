@@ -5,6 +5,8 @@ import Messages
 import Tree
 
 /// Finds the scenarios in a repository, in the order of its `structure.json` or pathway files, or else by name.
+///
+/// A scenario is a Killercoda or Katacoda tutorial: a folder with an `index.json`.
 package struct ScenarioCourse {
   private static let maxDepth: Int = 4
   private static let mostFolders: Int = 5_000
@@ -49,6 +51,7 @@ package struct ScenarioCourse {
     let structure: Value? =
       contents.has("structure.json") ? try contents.json("structure.json") : nil
     let pathway: Value? = try? files.json(folder + "-pathway.json")
+    // `structure.json` lists all children. Otherwise the pathway's come first, and then the rest.
     let children: [Value] =
       structure?["items"]?.array
       ?? (pathway?["courses"]?.array ?? [])

@@ -22,7 +22,9 @@ package struct CourseSearch: Sendable {
     case withheld
     case nothing
 
-    package var isCertain: Bool { if case .found(_, true, _, _) = self { true } else { false } }
+    package var isCertain: Bool {
+      if case .found(_, isCertain: true, _, _) = self { true } else { false }
+    }
   }
 
   package let index: SearchIndex
@@ -61,14 +63,17 @@ package struct CourseSearch: Sendable {
   /// Chooses between the best match and the definitions of the glossary terms that make up the
   /// question, and withholds what the policy does not allow.
   package func result(for query: SearchIndex.Query, under policy: HelpPolicy) -> Result {
+    // Recall is the share of the question that an entry covers, and precision the reverse.
     let all: [SearchIndex.Match] = index.matches(query)
     let matches: [SearchIndex.Match] = Array(preferring(policy.lesson, in: all).prefix(40))
     guard let best = matches.first, best.score >= Self.lowestScore || best.recall > 0.5 else {
       return .nothing
     }
+    // A definition has no lesson step of its own, so it borrows the link of a good match.
     let linked: [SearchEntry] = matches.filter { $0.recall > 0.55 }.map(entry)
       .filter { $0.link != nil && $0.context == nil }
     let nearestLink: StudyLink? = linked.first?.link
+    // Answer with definitions if the question only names terms and no entry is clearly better.
     let named: [SearchEntry] = namedTerms(in: query, all)
     let definitions: Result =
       named.allSatisfy(policy.allows)
@@ -86,10 +91,12 @@ package struct CourseSearch: Sendable {
     if !policy.allows(entry(best)) {
       return named.isEmpty || query.kind == .how ? .withheld : definitions
     }
+    // Otherwise answer with the best match. A definition is a poor reply to "how" or "compare".
     let answer: SearchEntry = entry(best)
     let isCertain: Bool =
       Self.isCertain(best)
       && (answer.source != .glossary || query.kind != .compare && query.kind != .how)
+    // Suggest other titles if the match is uncertain or a runner-up is close.
     var titles: Set<String> = [answer.plainTitle]
     let others: [SearchIndex.Match] = matches.filter {
       entry($0).source != .step && entry($0).context == nil && policy.allows(entry($0))
@@ -137,11 +144,13 @@ package struct CourseSearch: Sendable {
       .filter { $0.precision == 1 }.map(entry).filter { $0.source == .glossary }.flatMap { entry in
         entry.phrasings.enumerated().map { (entry, Set(index.vocabulary.analyze($1).terms), $0) }
       }
+    // Cover the question greedily: longer names first, and a name before an alias.
     for name in names.sorted(by: { ($1.terms.count, $0.rank) < ($0.terms.count, $1.rank) })
     where name.terms.isSubset(of: query.terms) && !name.terms.isDisjoint(with: missing) {
       missing.subtract(name.terms)
       if !found.contains(where: { $0.title == name.entry.title }) { found.append(name.entry) }
     }
+    // Only weak words may be left over.
     let isCovered: Bool = missing.allSatisfy { index.vocabulary.weight(of: $0) < 0.4 }
     return isCovered && found.count <= 3 ? found : []
   }

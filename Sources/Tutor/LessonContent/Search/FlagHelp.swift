@@ -4,6 +4,7 @@ import Helm
 import Kubectl
 import Messages
 
+/// Lets the tutor's `ask` command answer questions about a flag of kubectl, docker or helm.
 extension CourseSearch {
   /// The `--help` text of the flags in a question such as "what is -A". If the question does not
   /// name the command, the commands come from matching examples that use the flag.
@@ -16,6 +17,7 @@ extension CourseSearch {
     let examples: [[String]] = index.matches(query).prefix(40)
       .flatMap { index.entries[$0.index].commands }
       .map { $0.split(whereSeparator: " =".contains).map(String.init) }.filter { $0.contains(flag) }
+    // The command that the question names, if any. It is tried first and limits the tool.
     let named = Array(words.drop { !["kubectl", "docker", "helm"].contains($0) })
     var found: [SearchEntry] = []
     var names: Set<String> = []
@@ -32,6 +34,7 @@ extension CourseSearch {
       let asked: [FlagSpec] = specs.filter { spec in
         !spec.help[language].isEmpty
           && flags.contains { flag in
+            // Short flags can be combined, as in `-it`.
             flag.hasPrefix("--") ? flag == "--" + spec.name : flag.contains { $0 == spec.short }
           }
       }

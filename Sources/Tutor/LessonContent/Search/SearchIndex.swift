@@ -1,4 +1,8 @@
 /// Ranks entries by how much of a question they cover, weighting rare terms as BM25 does.
+///
+/// It serves the tutor's `ask` and `docs` commands. An entry has a body and several phrasings, the
+/// questions or names that it answers to. A term is a hashed word stem, and a question's kind is a
+/// cue such as "why" or "how".
 package struct SearchIndex: Sendable {
   package typealias Query = SearchVocabulary.Analysis
 
@@ -31,6 +35,7 @@ package struct SearchIndex: Sendable {
   /// Assigns an index to each term, and counts the documents that contain it.
   private struct Census {
     var numbers = SearchTable()
+    /// `last` is the last document that was counted, so that each counts once.
     var counts: [(term: SearchVocabulary.Term, documents: Int, last: Int)] = []
 
     mutating func add(_ terms: [SearchVocabulary.Term], of document: Int) -> [Int] {
@@ -146,6 +151,7 @@ package struct SearchIndex: Sendable {
     return documents.indices.compactMap { index -> Match? in
       let credits: [Double] = credits(in: documents[index], slots, count: queryTerms.count)
       guard credits.contains(where: { $0 > 0 }) else { return nil }
+      // An entry's score is that of its best phrasing: mostly recall, adjusted by precision.
       return documents[index].phrasings.map { phrasing -> Match in
         var covered: Double = 0
         for (term, credit) in zip(queryTerms, credits) where credit > 0 {

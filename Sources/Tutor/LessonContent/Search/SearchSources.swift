@@ -6,6 +6,8 @@ import Tree
 
 /// Reads a course's search entries. The learner may be waiting for the index, so this scans bytes
 /// and skips what it can, instead of using the course's decoders.
+///
+/// A `SearchEntry` is one answer that the tutor's `ask` or `docs` command can show.
 struct SearchSources {
   let course: Course
   let language: Language
@@ -56,6 +58,13 @@ struct SearchSources {
     (course.present.map(\.id) + ["tutor"]).flatMap { examples(at: "search/examples/\($0).txt") }
   }
 
+  /// Parses a file of examples. A line's first character says what it is:
+  /// - `=` starts an entry: the `LESSON/STEP` that teaches it, and its questions, separated by `|`.
+  /// - `$` is a command to try, and `>` a tutor command that runs in place of an answer.
+  /// - `!` lists other steps whose solutions the entry gives away.
+  /// - `@` makes it a `docs` page, with names and a URL. `<` names the page's file, and `&` and `%`
+  /// give the world and the setup commands with which `kubestep check` tests it.
+  /// - An indented line is code, `#` is a comment, and anything else is the answer's text.
   private func examples(at path: String) -> [SearchEntry] {
     var entries: [SearchEntry] = []
     for (number, line) in zip(1..., lines(of: path) ?? []) where !line.isEmpty {
@@ -120,11 +129,14 @@ struct SearchSources {
     var paragraph: [UInt8] = []
     var isPublic: Bool = false
     var isCode: Bool = false
+    // The extra blank line ends the last paragraph.
     for line in (file ?? []) + [[]] {
       let isFence: Bool = line.starts(with: "```".utf8)
       if isFence { isCode.toggle() }
       let isItem: Bool = line.starts(with: "- ".utf8)
-      let isText: Bool = !isFence && !isCode && line.first.map("#?|".utf8.contains) == false
+      // `#` starts a heading, `?` a question and `|` a table row.
+      let startsAsProse: Bool = line.first.map { !"#?|".utf8.contains($0) } ?? false
+      let isText: Bool = !isFence && !isCode && startsAsProse
       if !isText || isItem, !paragraph.isEmpty {
         step?.text = text(paragraph.dropLast())
         if let step, Self.standsAlone(step.text) { entries.append(step) }
@@ -141,6 +153,7 @@ struct SearchSources {
         step = SearchEntry(source: .step, title: title, phrasings: [title], link: link)
         isPublic = true
       } else if line.starts(with: "#".utf8) || line.starts(with: "?".utf8) {
+        // After a step's opening, only the texts at a walk's pauses are shown to everyone.
         isPublic = line.starts(with: "### pause ".utf8) || line.starts(with: "### seen ".utf8)
       }
     }
@@ -158,6 +171,7 @@ struct SearchSources {
     (yaml(at: item.folder + "/interview.yaml")?["questions"]?.array ?? []).flatMap { question in
       let link = StudyLink(
         lesson: question["lesson"]?.string ?? item.id, step: question["step"]?.string)
+      // `next` is the question's open-ended follow-up.
       return [question, question["next"] ?? .null].compactMap { part -> SearchEntry? in
         let asked: [String] = translations(part["ask"])
         guard let title = asked.first, let answer = translations(part["answer"]).first else {

@@ -29,6 +29,8 @@ package struct SearchVocabulary: Sendable {
   private var meanings: [Analysis] = []
   private var weakTerms: Set<Term> = []
 
+  /// Parses lines of the form `TERMS: PHRASE, PHRASE`, where each phrase stands for the terms. A
+  /// term with `?` is a cue, and one with `~` is weak and weighs less.
   init(_ text: String) {
     for line in text.utf8.split(separator: UInt8(ascii: "\n")) where line.first != UInt8(ascii: "#")
     {
@@ -129,6 +131,7 @@ package struct SearchVocabulary: Sendable {
         index += 1
         continue
       }
+      // Keep the hyphen of a flag such as `-n`, so that it differs from a word.
       let isShortFlag: Bool =
         index - start <= 2 && start > 0 && bytes[start - 1] == UInt8(ascii: "-")
         && (start == 1 || !isAlphanumeric(bytes[start - 2]))

@@ -4,7 +4,8 @@ import Resources
 import Tree
 import Wire
 
-// The images and URLs that a world adds to the simulated internet.
+/// Decodes the `images` and `urls` of a `world` field, which add to the simulated registries and
+/// internet. A `LessonStart` is that field in decoded form, and an `Entry` is a YAML node.
 extension LessonStart {
   private static let mostImages: Int = 20
 
@@ -66,6 +67,7 @@ extension LessonStart {
         try item.report("expected an HTTP or HTTPS URL with a domain name and no port")
         continue
       }
+      // A URL serves inline text, one file, or every file of a folder.
       if item.value.object != nil {
         setup.pages[url] = try item.only("text").required("text").string()
       } else if let text = course.contents(folder + "/" + (try item.string())) {

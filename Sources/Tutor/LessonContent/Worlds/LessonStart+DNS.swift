@@ -4,6 +4,7 @@ import CourseFormat
 import Judging
 import Tree
 
+/// A `LessonStart` is a decoded `world` field, whose `setup` describes the machines and objects.
 extension LessonStart {
   /// Adds cluster DNS if a check that must hold requests a Service by name, and the author left DNS unmentioned.
   ///
@@ -13,6 +14,8 @@ extension LessonStart {
     let checks: [Value] = users.flatMap { user in
       ["checks", "marks", "needs", "claims", "proves", "reach"].flatMap(user.value.list)
     }.flatMap { $0["when"]?.array ?? [$0] }
+    // Leave alone a world that has DNS without CoreDNS (`hostedDNS`), is a network lab without a
+    // cluster (`laboratory`), or runs its control plane in static pods.
     guard world["dns"] == nil, !setup.hostedDNS, setup.laboratory == nil,
       setup.controlPlane.isEmpty,
       checks.contains(where: requestsService)
@@ -34,6 +37,7 @@ extension LessonStart {
     guard let target = check["request"]?.string, let source = check["from"]?.string,
       !source.hasPrefix("node/")
     else { return false }
+    // A pattern might expect the request to fail, so it must clearly ask for a response.
     if let pattern = check["matches"] {
       guard check["path"] == nil,
         pattern["connected"] == true || pattern["status"]?.int != nil

@@ -27,6 +27,7 @@ extension LessonStart {
     if entry.value.string == nil { try entry.only(Self.fields) }
     let base: Entry? = entry.value.string == nil ? entry["base"] ?? entry["name"] : entry
     let hasInlineBase: Bool = Self.inlineBaseFields.contains { entry[$0] != nil }
+    // First read the base: an inline description, another file, or a built-in world.
     if hasInlineBase {
       try entry["base"]?.report("cannot be combined with machines, cluster, clock or network")
       try readInlineBase(entry)
@@ -49,6 +50,7 @@ extension LessonStart {
       setup.hostedDNS = setup.hostedDNS && files.hostedDNS
       setup.use(files.release)
     }
+    // Then apply the fields that modify it.
     if entry["format"] != nil { try entry.checkFormat() }
     if let release = try entry.release() { setup.use(release) }
     if !hasInlineBase, let seed = try entry["seed"]?.integer(in: 0...Int.max) {
@@ -110,10 +112,12 @@ extension LessonStart {
     guard entry.value.int != nil || entry.value.array != nil else {
       return try entry.report("expected a number of nodes or a list of node names")
     }
+    // `laboratory` is set for a network lab, which has fixed machines and no cluster.
     guard setup.laboratory == nil else {
       return try entry.report("the flannel lab has its own machines")
     }
     let least: Int = setup.controlPlanes.count
+    // With only a number of nodes, each name is nil and is chosen by the base.
     let names: [String?] =
       entry.value.int != nil
       ? Array(repeating: nil, count: try entry.integer(in: max(1, least)...100))

@@ -4,6 +4,8 @@ import CourseFormat
 import Scoring
 import Tree
 
+/// Loads and records the world of `kubestep sandbox`. A `LessonStart` is a decoded world file: the
+/// machines and objects in `setup`, some `files`, and setup commands in `lines`.
 extension LessonStart {
   package init(_ setup: WorldSetup) {
     self.init()

@@ -7,6 +7,13 @@ import Store
 import Tree
 
 /// Derives a task's checks from what one command changed.
+///
+/// `LessonDraft` calls this when it turns a sandbox session into a lesson. A check is built as the
+/// YAML that an author would write (see docs/reference/lesson-files.md):
+/// - `object` with `matches` or `exists` tests a stored object. `$count` and `$exists` are
+/// operators in a `matches` pattern.
+/// - `happened` tests that a write to the API server occurred.
+/// - `output` and `lines` test a command's output and its number of lines. `not` negates.
 struct DraftChecks {
   /// The commands whose output is compared to detect a change in Docker.
   private static let listings: [String] = [
@@ -37,6 +44,8 @@ struct DraftChecks {
     let world: World = after.world
     return stride(from: before.eventCount, to: after.eventCount, by: 1).flatMap {
       number -> [Value] in
+      // A response to a process means that the command sent the request. That request is the
+      // response's cause, and its journal entry lists the store revisions that it wrote.
       guard let response = world.journal[number],
         case .response(_, .process, _) = response.signal.body,
         let entry = response.cause.flatMap({ world.journal[$0] })
@@ -53,16 +62,19 @@ struct DraftChecks {
     let scope: String = ["", "default"].contains(record.namespace) ? "" : record.namespace + ":"
     let name: String = "\(scope)\(kind)/\(record.name)"
     let isDeleted: Bool = change.new == nil || record.tree["metadata"]?["deletionTimestamp"] != nil
+    // A generated name differs with each seed, so find the write by the object's labels.
     if let selector = (change.old ?? record).tree.generatedSelector {
       var write: Value = ["selector": .string(selector)]
       write[isDeleted ? "deleted" : "changed"] = .string(scope + kind)
       return ["happened": [write]]
     }
     if isDeleted {
+      // If the object is still terminating or was recreated, only the deletion can be checked.
       return after.record(name) == nil
         ? ["object": .string(name), "exists": false] : ["happened": [["deleted": .string(name)]]]
     }
     var check: Value = ["object": .string(name)]
+    // Require the changed fields of an updated object, or the main fields of a new one.
     check["matches"] =
       change.old.map { Self.difference(from: $0.tree, to: record.tree) }
       ?? Self.essentials(of: record.tree)
@@ -88,7 +100,9 @@ struct DraftChecks {
     guard old != new else { return nil }
     if let items = new?.array {
       let earlier: [Value] = old?.array ?? []
+      // A pattern ignores extra items, so a list that shrank is checked by its length.
       guard items.count >= earlier.count else { return ["$count": .int(Int64(items.count))] }
+      // Compare items by position if the length is the same. If the list grew, require all items.
       let changed: [Value] = items.indices.compactMap {
         difference(from: items.count == earlier.count ? earlier[$0] : nil, to: items[$0])
       }
@@ -127,6 +141,7 @@ struct DraftChecks {
     }
   }
 
+  /// Checks for the rows that the command added to, or else removed from, each Docker listing.
   private var dockerChecks: [Value] {
     guard line.contains("docker") else { return [] }
     return Self.listings.flatMap { command -> [Value] in
@@ -146,6 +161,7 @@ struct DraftChecks {
       }
       if !added.isEmpty { return added }
       if !removed.isEmpty { return removed }
+      // Fall back to the number of rows. `checks` drops this if the number did not change.
       let count: Value = ["lines": .string(command), "equals": .int(Int64(new.count))]
       return [count]
     }
@@ -187,6 +203,7 @@ extension DraftChecks {
       : Text("\(command) no longer lists \(row).", "\(command) 不再列出 \(row)。")
   }
 
+  /// Describes each innermost field of a `matches` pattern, such as `replicas: 3`.
   private static func settings(in pattern: Value, named name: String) -> [Text] {
     if pattern["$exists"] != nil { return [Text(code(name), "有 " + code(name))] }
     if let count = pattern["$count"]?.brief {

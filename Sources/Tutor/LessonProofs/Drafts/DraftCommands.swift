@@ -7,9 +7,13 @@ import Timeline
 import Tree
 
 /// Collects the commands of a sandbox session in a form that also works in a lesson.
+///
+/// Each typed line is passed to `add` with the console before and after it. `LessonDraft` then asks
+/// for the lines that are still part of the timeline.
 package struct DraftCommands {
   private struct Command {
     let line: String
+    /// The timeline branch that it ran on, and the position there at which it ended.
     let branch: Int
     let end: TimelinePosition
   }
@@ -43,6 +47,7 @@ package struct DraftCommands {
       !["forward", "step", "s", "continue", "c", "finish", "branch", "goto", "save", "capture"]
         .contains(program)
     else { return }
+    // `shellPrompt` is set inside an interactive program, which a lesson cannot script.
     guard before.shellPrompt == nil, after.shellPrompt == nil else { return omitted.append(typed) }
     guard program == "sleep" || Self.hasEffect(from: before, to: after) else { return }
     var line: String = typed.split(separator: " ", omittingEmptySubsequences: false)
@@ -79,6 +84,7 @@ package struct DraftCommands {
       || shellState(of: before) != shellState(of: after)
   }
 
+  /// The shell's state, without the parts that every command changes.
   private static func shellState(of console: Console) -> ShellSession {
     var session: ShellSession = console.world.shellSession(at: console.homePlace)
     session.status = 0

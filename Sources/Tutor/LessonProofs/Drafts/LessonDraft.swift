@@ -9,6 +9,9 @@ import Tree
 
 /// A lesson generated from a sandbox session. The commands with the most visible changes become
 /// walks, and the last change becomes a task.
+///
+/// A walk is a step that runs a command and pauses at chosen changes in the cluster. The result is
+/// the text of two files, `lesson.yaml` and its Markdown, for the author to edit.
 package struct LessonDraft {
   /// A command with the waits after it, as it runs in the lesson's world.
   private struct Action {
@@ -55,8 +58,10 @@ package struct LessonDraft {
     let checks = { (action: Action) in
       DraftChecks(line: action.line, before: action.before, after: action.after).checks
     }
+    // The task is the last action for which a check can be derived.
     guard let last = actions.lastIndex(where: { !checks($0).isEmpty }) ?? actions.indices.last
     else { return nil }
+    // The walks are the other actions with the most pauses, or else the task's own action.
     var walks: [Int] = Array(
       actions.indices.filter { $0 != last && !pauses[$0].isEmpty }.sorted {
         pauses[$0].count > pauses[$1].count
@@ -67,10 +72,12 @@ package struct LessonDraft {
       ["id": "intro", "kind": "text"], Text("Introduction", "简介"),
       Text(
         "Watch what each command changes, and then make a change yourself.", "先观察每条命令带来的变化，再自己动手。"))
+    // The lines since the previous step, which the next step must run first.
     var pending: [String] = []
     for (index, action) in actions.enumerated() {
       if walks.contains(index) { addWalk(action, pauses[index], after: pending) }
       if index == last {
+        // If a walk has just run this command, the task starts over in a fresh world.
         let isRepeated: Bool = walks.contains(index)
         addTask(
           action, checks(action), after: isRepeated ? actions[..<index].flatMap(\.lines) : pending,
@@ -149,6 +156,7 @@ package struct LessonDraft {
     if isResized { base.setNodes(setup.nodes.map { _ in nil }) }
     base.use(setup.release)
     setup.seed = base.seed
+    // Name the built-in world only if it is identical once its size and release are adjusted.
     guard base.tree == setup.tree else { return world }
     for name in setup.tree.object?.names ?? [] { world[name] = nil }
     world["base"] = .string(base.name)

@@ -7,6 +7,8 @@ import Snapshots
 import Tree
 import Typography
 
+/// Builds the details that `kubestep check` adds to a finding, so that an author can see why a
+/// check, a command or a question's computed answer failed.
 extension Difference {
   /// The expected and actual values, for a finding that already quotes the check.
   fileprivate var evidence: String {
@@ -42,6 +44,7 @@ extension Entry {
 }
 
 extension Check {
+  /// True if the check resolves a name in the cluster, or its output has a resolver's error.
   fileprivate func mayNeedDNS(_ evidence: String) -> Bool {
     if let needsClusterDNS { return needsClusterDNS }
     return ["not resolve", "bad address", "no servers could be reached"].contains {
@@ -74,12 +77,12 @@ extension Question {
       for choice in choices {
         parts += choice.checks.failures(in: scene).map { "choice \(choice.id): \($0.message)" }
       }
-    case .commandChoices(let roads, let goal):
-      for road in roads {
-        var other: Console = copy
-        other.type(road.lines)
-        let lines: String = road.lines.joined(separator: "; ")
-        parts += goal.failures(in: Check.Scene(other)).map { "after \(lines): \($0.message)" }
+    case .commandChoices(let choices, let goal):
+      for choice in choices {
+        var trial: Console = copy
+        trial.type(choice.lines)
+        let lines: String = choice.lines.joined(separator: "; ")
+        parts += goal.failures(in: Check.Scene(trial)).map { "after \(lines): \($0.message)" }
       }
     case .output(let line), .words(let line):
       let output: String = Value.string(scene.output(of: line).text.trimmed).flow

@@ -4,7 +4,9 @@ import Judging
 import LessonContent
 import Shell
 
-/// Audits the commands that an answer is computed from.
+/// Audits the commands that a question's answer is computed from, for `kubestep check`. If one
+/// fails by accident, the answer is computed from an error message. A `CommandLog.Line` records one
+/// command line with its output, failed commands and the API requests that were rejected.
 extension CommandAudit {
   /// curl's exit code for a host name that does not resolve.
   private static let unknownHost: Int32 = 6
@@ -19,9 +21,10 @@ extension CommandAudit {
     from start: Console
   ) {
     let commands: [CheckedCommand] = question.answerSource.commands
-    if case .commandChoices(let roads, _) = question.answerSource {
-      for line in log { check(roads.flatMap(\.lines), in: [line]) }
+    if case .commandChoices(let choices, _) = question.answerSource {
+      for line in log { check(choices.flatMap(\.lines), in: [line]) }
     }
+    // `isCheck` marks a line that ran on a copy of the world to compute the answer.
     for line in log where line.isCheck {
       let uses: [CheckedCommand] = commands.filter { $0.text == line.text }
       guard !uses.isEmpty else { continue }
@@ -29,6 +32,7 @@ extension CommandAudit {
       // A command that succeeds for another choice is meant to fail for this one.
       if log.contains(where: { $0.isCheck && $0.text == line.text && $0.hasSucceeded }) { continue }
       let failures: [FailedCommand] = unexpected(in: line, seeking: uses.flatMap(\.expectedStrings))
+      // An answer that the file also states is confirmed, whatever the command did.
       let decidesAnswer: Bool =
         (stated.isEmpty || stated != right) && question.depends(on: line.text, for: right)
       if decidesAnswer,
@@ -48,11 +52,14 @@ extension CommandAudit {
   private static func mayBeIntended(
     _ question: Question, about failure: FailedCommand, _ line: CommandLog.Line, _ start: Console
   ) -> Bool {
+    // A missing program at the prompt is a typo. In a container, it can be the point.
     if failure.isNotFound, !failure.isNested, failure.program != "docker" { return false }
     let codes: [Int] = line.rejections.map(\.code)
+    // The line pipes its error message into a grep that succeeds.
     let searchesError: Bool =
       line.exit == 0 && line.text.contains("2>&1") && line.text.shellNames.contains("grep")
       && line.failures.last?.words.first != "grep"
+    // The line handles the failure, or the question is about authentication or authorization.
     if failure.isHandled || searchesError || codes.contains(401) || codes.contains(403) {
       return true
     }
@@ -61,12 +68,16 @@ extension CommandAudit {
     }
     switch question.answerSource {
     case .choices, .commandChoices:
+      // A choice may test that something fails. A 404 is suspect, unless the experiment names the
+      // object or the command worked before it.
       let names: [Substring] = question.experiment.flatMap(\.shellNames)
       return failure.isFailedRequest || failure.isRemote
         || line.rejections.contains { $0.code != 404 || names.contains($0.name[...]) }
         || workedBefore()
     default:
+      // A host name that never resolved is probably a typo.
       if failure.isFailedRequest { return failure.exit != unknownHost || workedBefore() }
+      // The experiment itself runs this command, to show that the object does not exist.
       let showsAbsence: Bool = line.rejections.contains { rejection in
         rejection.code == 404
           && question.experiment.contains { $0.contains(rejection.name) && line.text.hasPrefix($0) }

@@ -9,7 +9,11 @@ import Typography
 
 /// Reports the commands of a step, question or task that fail, unless the author expects the
 /// failure. It also reports counts that accidentally include a table's header.
+///
+/// `kubestep check` runs the author's commands under `CommandLog.record` and passes the log here.
+/// In that log, `isCheck` marks a line that a check ran, as opposed to one that was typed.
 struct CommandAudit {
+  /// The `fails` and `countsHeader` fields, with which the author declares either as intended.
   let expectations: Expectations
   private(set) var problems: [(severity: Finding.Severity, message: Text)] = []
 
@@ -63,6 +67,7 @@ struct CommandAudit {
   {
     let failures: [FailedCommand] = unexpected(in: line, seeking: sought)
     guard let failure = failures.first(where: { !$0.isHandled || $0.isNotFound }) else { return }
+    // The line itself names a program that exists nowhere in the simulator.
     let isUnknown: Bool =
       failure.isNotFound && !failure.isNested && !failure.isHandled && !failure.words.isEmpty
       && !failure.program.contains("/") && !Console.shell.names.contains(failure.program)
@@ -73,6 +78,7 @@ struct CommandAudit {
   func unexpected(in line: CommandLog.Line, seeking sought: [String]) -> [FailedCommand] {
     guard line.exit != 0 || !line.failures.isEmpty, !expectations.allowsFailure(of: line.text)
     else { return [] }
+    // With standard error redirected, the error message is in the output.
     let isMerged: Bool = line.errors.isEmpty && (line.exit != 0 || line.text.contains("2>&1"))
     let message: String = isMerged ? line.output : line.errors
     // Ignore text from the command itself, which errors often quote, and very short text, which may
@@ -88,6 +94,7 @@ struct CommandAudit {
     isAnswer: Bool = false
   ) {
     let command: String = "`\(line.text.squeezed.truncated(to: 300))`"
+    // Name the failing program only if it is one part of a longer line.
     let isWhole: Bool =
       failure.words.isEmpty || line.exit == failure.exit && line.failures.count == 1
     let subject: Text =

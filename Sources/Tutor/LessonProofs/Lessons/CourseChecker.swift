@@ -2,6 +2,10 @@ import CourseFormat
 import LessonContent
 
 /// Checks a course's shared files, and each lesson that is present in its folder.
+///
+/// This is the entry point of `kubestep check` for lessons. A proof is one such check, and its
+/// result is a `CheckReport`. `collectingProblems` and `recovering` log a decoding problem and go
+/// on, so that one run reports as many as possible.
 package struct CourseChecker: Sendable {
   package let course: Course
   package let files: LessonFiles
@@ -53,6 +57,7 @@ package struct CourseChecker: Sendable {
     for item in course.present {
       guard let lesson = try? course.lesson(item, files.collectingProblems) else { continue }
       steps += lesson.steps.map { (lesson.id, $0.id) }
+      // Each prerequisite must exist, and must come earlier on every track that has the lesson.
       for need in lesson.needs where course.find(need)?.id != need {
         let problem = (lesson.definition["needs"] ?? lesson.definition)
           .problem("unknown lesson \(need)")

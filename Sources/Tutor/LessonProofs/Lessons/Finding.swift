@@ -26,6 +26,8 @@ package struct Finding: Hashable, Sendable, CustomStringConvertible {
 }
 
 /// The result of proving one lesson, or the course's own files.
+///
+/// A proof is a run of `kubestep check`, which plays the author's solutions and answers.
 package struct CheckReport: Sendable {
   /// A lesson's ID, `course` or `practice`.
   package let subject: String
@@ -86,6 +88,8 @@ package struct CheckReport: Sendable {
     return remarks
   }
 
+  /// Files a finding as an error or a warning. A check that is not strict drops `style` and
+  /// `course` findings.
   mutating func add(_ finding: Finding, _ severity: Finding.Severity, isStrict: Bool) {
     guard !findings.contains(finding), !warnings.contains(finding) else { return }
     if isStrict || severity == .error {

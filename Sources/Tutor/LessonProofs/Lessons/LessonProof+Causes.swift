@@ -12,6 +12,10 @@ import Why
 
 /// Adds a cause to each failure, and merges the later failures that result from it into one
 /// finding.
+///
+/// `kubestep check` plays a lesson in a `Walkthrough`, the session that a learner would have. One
+/// broken step often makes all later steps in the same world fail, and the author needs only the
+/// first.
 extension LessonProof {
   /// A failure that left its world broken.
   struct RootFailure {
@@ -57,6 +61,7 @@ extension LessonProof {
   /// If the current failure results from the last root failure, counts it there and returns true.
   mutating func mergeIntoRootFailure(_ walkthrough: Walkthrough) -> Bool {
     let step: Step = walkthrough.step
+    // It follows if it is in the same world, at a later step or pause, and has the same cause.
     guard let last = rootFailures.last, last.world == worldIndex(walkthrough),
       last.step != step.id || step.kind == .walk,
       last.cause == nil || last.cause == walkthrough.console.cause(in: options.language)
@@ -65,6 +70,7 @@ extension LessonProof {
     return true
   }
 
+  /// The last step so far that starts a new world; nil in the lesson's initial world.
   private func worldIndex(_ walkthrough: Walkthrough) -> Int? {
     lesson.steps[...walkthrough.index].lastIndex { $0.world != nil }
   }
@@ -98,6 +104,7 @@ extension LessonProof {
     if pattern.change != nil, changes.contains(where: { pattern.matches($0, world) }) {
       return "; its change occurs only before the previous pause"
     }
+    // Try waiting for one minute, and then for ten in all.
     var later: Console = console
     for (wait, total) in [(60, 60), (540, 600)] where pattern.change != nil {
       _ = later.run(toward: later.world.now + .seconds(Int64(wait)), atMost: 50_000)
@@ -109,6 +116,7 @@ extension LessonProof {
     let nearest: [String] = changes.reversed().map { change in
       (change, parts.count { $0.matches(change, world) })
     }
+    // Most matching fields first, without duplicates.
     .sorted { $0.1 > $1.1 }.map { $0.0.pattern(in: world).flow }.filter { seen.insert($0).inserted }
     return nearest.isEmpty
       ? "; nothing changed"

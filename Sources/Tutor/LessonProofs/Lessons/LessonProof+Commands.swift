@@ -6,6 +6,10 @@ import Markdown
 import Shell
 
 /// Audits the commands that a lesson's author wrote, each in the state in which it runs.
+///
+/// `kubestep check` calls these while it plays a lesson in a `Walkthrough`. `CommandAudit` reports
+/// the commands that fail unexpectedly. Commands are the same in all languages, so most audits run
+/// only in the first.
 extension LessonProof {
   mutating func audit(
     _ step: Step, in file: String? = nil, at line: Int? = nil, _ body: (inout CommandAudit) -> Void
@@ -30,6 +34,7 @@ extension LessonProof {
     if walkthrough.currentWalk?.autostarts == true { auditLines(of: step, log) }
   }
 
+  /// Audits the step's own commands: its experiment, its solution or its walk.
   mutating func auditLines(of step: Step, _ log: [CommandLog.Line]) {
     var lines: [String] = step.lines
     if case .walk(let walk) = step.content { lines = walk.run + walk.then }
@@ -65,6 +70,7 @@ extension LessonProof {
     guard walkthrough.language == lesson.languages.first, question.answerSource.isComputed else {
       return
     }
+    // `truth` is the correct answer. Show each letter with its choice's text.
     let answer: String = walkthrough.truth.map { letter in
       blocks.choices.first { $0.letter == letter }.map { "\(letter) (\($0.wording.squeezed))" }
         ?? letter

@@ -4,6 +4,9 @@ import Scoring
 
 /// Checks that a learner's own commands cannot break the lesson, and that the learner can skip or
 /// resume at any step.
+///
+/// This is part of `kubestep check`. A `Walkthrough` is a lesson's session. It is a value, so each
+/// trial runs on a copy. Its `truth` is the correct answer to the current question.
 extension LessonProof {
   /// Sequences of disruptive commands that an exploring learner might type.
   private static let detours: [[String]] = [
@@ -53,6 +56,7 @@ extension LessonProof {
   /// Leaves a step without answering.
   func leave(_ walkthrough: inout Walkthrough) {
     let index = walkthrough.index
+    // A walk needs a line for each pause. The limit stops a step that cannot be left.
     for _ in 0..<60 where walkthrough.index == index && !walkthrough.isComplete {
       walkthrough.type(walkthrough.lineToMoveOn)
     }

@@ -4,6 +4,9 @@ import Lessons
 
 /// Estimates how long each part of a lesson takes: the time to read and type in a run without
 /// mistakes (a clean run), plus the time to work out its tasks.
+///
+/// `kubestep check` calls `time` for each screen that it plays, which adds up `seconds` by step.
+/// `checkParts` then compares the totals with the `minutes` in `lesson.yaml`.
 extension LessonProof {
   /// In minutes.
   private static let longestPart: Int = 20

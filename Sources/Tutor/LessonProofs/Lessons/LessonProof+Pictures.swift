@@ -7,7 +7,12 @@ import Pictures
 import Snapshots
 import Tree
 
-/// Checks that pictures show what their steps and pauses are about.
+/// Checks that the web page's pictures show what their steps and pauses are about.
+///
+/// An author lists subjects, such as `pod/web`, in the fields `picture`, `result` (shown after the
+/// step) and `stage` (kept in view). Each list is a `Framing`. `Focus` is what the current screen
+/// should draw, and `Illustrator` finds it in the world. `checkPicture` runs at every screen and
+/// records what was found in `drawnSubjects`; `checkPictureSubjects` reports the rest at the end.
 extension LessonProof {
   /// The picture that the web page draws before a prediction is answered.
   struct AskedPicture {
@@ -39,6 +44,7 @@ extension LessonProof {
     where !drawnSubjects.contains([subject.word]) && illustrator.finds(subject) {
       drawnSubjects.insert([subject.word])
     }
+    // At a pause, the picture must include the object whose change caused the pause.
     guard let pause, let subject = focus.subject else { return }
     let scene: SceneKind = walkthrough.namedScene ?? .focus
     guard !illustrator.framesSubject || !walkthrough.console.snapshot.draws(subject, in: scene)
@@ -79,6 +85,7 @@ extension LessonProof {
   private mutating func compareWithQuestion(_ walkthrough: Walkthrough) {
     let step: Step = walkthrough.step
     let pause: Walk.Pause? = walkthrough.currentPause
+    // Compare once the answer is revealed, at the step's end or at its next pause.
     if let asked = askedPicture, !step.hasTextResult, asked.index == walkthrough.index,
       walkthrough.phase == .over || asked.pause?.id != pause?.id,
       asked.drawing == drawing(of: walkthrough)
@@ -90,12 +97,14 @@ extension LessonProof {
         "\(name): the picture is the same before and after the answer; show the outcome with \(field)"
       )
     }
+    // Remember the picture while a prediction is open. A plain question changes nothing.
     askedPicture =
       walkthrough.isAsking && step.kind != .question
       ? AskedPicture(index: walkthrough.index, pause: pause, drawing: drawing(of: walkthrough))
       : nil
   }
 
+  /// The data that the page draws at this screen, in a form that can be compared.
   private func drawing(of walkthrough: Walkthrough) -> Value {
     let snapshot: Snapshot = walkthrough.console.snapshot
     let scene: SceneKind? = walkthrough.namedScene ?? lesson.scene(ofStep: walkthrough.index)

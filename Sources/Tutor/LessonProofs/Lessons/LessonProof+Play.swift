@@ -11,6 +11,10 @@ import Shell
 
 /// Plays a lesson from start to end, with each solution, wrong attempt, correct and wrong answer,
 /// and pause of a walk.
+///
+/// This is the core of `kubestep check`. A `Walkthrough` is the session that a learner would have,
+/// and its `truth` is the correct answer to the current question. `fail` reports a finding, and
+/// `isSound` is true until the first error. The `audit` methods look for commands that failed.
 extension LessonProof {
   mutating func play(in language: Language) {
     var started: Walkthrough?
@@ -28,11 +32,13 @@ extension LessonProof {
         return fail(
           step.line, "\(step.id) is unreachable: the lesson stops at \(walkthrough.step.id)")
       }
+      // A stand-in replaces a step that could not be decoded, which is already reported.
       guard !step.isStandIn else {
         leave(&walkthrough)
         continue
       }
       if takesDetours, isSound { checkResume(to: step, walkthrough) }
+      // Check the step's opening. A walk that starts by itself has already changed the world.
       let source: Entry = entry(of: step)
       let start: String = "at the start of \(step.id)"
       var atStart: Walkthrough = walkthrough
@@ -43,6 +49,7 @@ extension LessonProof {
       checkClaims(step.claims, "claims", of: source, atStart, start)
       if !options.isQuick { checkLive(of: step, atStart, language) }
       auditText(atStart) { $0.isEmpty || step.showsBeforeResult(part: $0) }
+      // Answer or solve the step.
       switch step.content {
       case .text: break
       case .walk(let walk): play(walk, step, &walkthrough)
@@ -60,12 +67,14 @@ extension LessonProof {
           if takesDetours { checkAlternatives(task, step, walkthrough) }
           play(task, step, &walkthrough)
         }
+        // Once the solution has passed, test the task's checks with altered solutions.
         if language == lesson.languages.first, walkthrough.score.steps[index].attempts > 0,
           walkthrough.score.steps[index].state == .right
         {
           vary(task, step, start)
         }
       }
+      // Check the step's result, and press Enter to go on.
       if walkthrough.index == index, walkthrough.phase == .over {
         auditText(walkthrough, where: step.showsWithResult)
       }
@@ -160,6 +169,7 @@ extension LessonProof {
     time(input: (line, index), output: spans, walkthrough)
     let printed = spans.map(\.text).joined()
     // What the learner's own commands print is not part of a pause.
+    // `table` holds the tutor's own commands, such as `answer` and `skip`.
     let isLearnerCommand = Walkthrough.table.find(line) == nil
     checkScreen(isLearnerCommand ? Array(spans.drop { $0.style != .right }) : spans, walkthrough)
     if isLearnerCommand, printed.contains("kubestep: not simulated") {
@@ -224,6 +234,7 @@ extension LessonProof {
       if walkthrough.language == lesson.languages.first { count("wrong answers") }
       proveExplanation(in: copy, after: wrong)
       let state = copy.score.steps[copy.index].state
+      // A prediction has one try. A question can stay open after a wrong answer.
       if step.kind == .predict ? state != .wrong : state == .right {
         fail(step.line, "\(step.id): the wrong answer \(wrong) is accepted")
       }
@@ -242,6 +253,7 @@ extension LessonProof {
     let start: Console = walkthrough.console
     var log: [CommandLog.Line] = []
     for line in task.solution { log += type(line, &walkthrough, step) }
+    // Either the solution failed, or it passed but triggered a hint, or it passed cleanly.
     if walkthrough.phase != .over {
       if let limitation = task.judgment(in: walkthrough.scene).limitation {
         return pass(step, unproved: limitation.finding, &walkthrough)
@@ -316,6 +328,7 @@ extension LessonProof {
       if isBuiltIn, let text = task.judgment(in: copy.scene).unreadableDifference {
         fail(attempt.line, "after this attempt, a difference is hard to read: " + text)
       }
+      // Some hints appear only when the learner asks for a verdict.
       if copy.hints.last == nil { copy.type("done") }
       if !step.showsBeforeResult(part: "hint " + attempt.expectedHint) {
         auditText(copy) { $0 == "hint " + attempt.expectedHint }

@@ -3,6 +3,8 @@ import LessonContent
 import Lessons
 import Typography
 
+/// The parts of `kubestep check` for Killercoda and Katacoda scenarios, and for tasks with a verify
+/// script. A dry run types the commands in a scenario's text to see how far they get.
 extension LessonProof {
   /// Reports the dry run of an imported scenario. A scenario has no solutions to verify, so its
   /// findings are only advice.

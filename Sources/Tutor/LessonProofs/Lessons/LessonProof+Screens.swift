@@ -7,6 +7,9 @@ import Typography
 
 /// Checks that each screen fits an 80×24 terminal, highlights the key line of long output, and uses
 /// no unsimulated feature.
+///
+/// `kubestep check` calls `checkScreen` with the styled text (`Span`) that each input printed. A
+/// key line is a line of output that contains one of the step's `mark` strings.
 extension LessonProof {
   private static let columns: Int = 80
   /// One row is left for the prompt.
@@ -20,6 +23,7 @@ extension LessonProof {
   mutating func checkScreen(_ spans: [Span], _ walkthrough: Walkthrough, needsMark: Bool = true) {
     var folding = RowFolding()
     let step = walkthrough.step
+    // Lay out command output as the terminal would, and then count the wrapped rows.
     let text: String = spans.map { span in
       [.output, .error, .keyLine].contains(span.style)
         ? folding.text(span.text, width: Self.columns) : span.text

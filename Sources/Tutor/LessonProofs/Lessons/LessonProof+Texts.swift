@@ -4,7 +4,9 @@ import LessonContent
 import Markdown
 import Messages
 
-/// Checks that both languages have the same steps, show the same commands, and follow the rules of `Measure`.
+/// The checks of a lesson's Markdown in `kubestep check`: each step has the `###` sections that its
+/// definition calls for, both languages show the same commands and live values (`{{…}}`), and the
+/// text is within the length and typography rules of `Measure`.
 extension LessonProof {
   mutating func checkTexts() {
     for language in lesson.languages {
@@ -46,6 +48,7 @@ extension LessonProof {
 
   private mutating func checkSteps(of text: LessonText) {
     let ids = lesson.steps.map(\.id)
+    // If a step's ID could not be read, a mismatch may be only a consequence of that.
     let areIDsKnown: Bool = !(lesson.definition["steps"]?.items ?? []).contains {
       $0["id"]?.isDamaged != false
     }

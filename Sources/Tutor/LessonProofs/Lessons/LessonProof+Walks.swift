@@ -7,7 +7,9 @@ import Shell
 import Snapshots
 import Timeline
 
-/// Plays a walk to each pause, with its predictions and inspections.
+/// Plays a walk for `kubestep check`. A walk is a step that runs commands and pauses at chosen
+/// events. At a pause, the learner may predict what happens next, or inspect the world with a
+/// command. `Walkthrough` is the lesson's session, and its `truth` is the correct answer.
 extension LessonProof {
   /// Checks that a built-in lesson has at least two walks, and that each pause has a prediction or
   /// an inspection. The last of several pauses is exempt.
@@ -105,12 +107,14 @@ extension LessonProof {
     count("inspections")
     time(input: (inspection.command, walkthrough.index), output: spans, walkthrough)
     let location: String = "\(step.id), pause \(pause.id)"
+    // The pause stops waiting once a command has printed what the inspection looks for.
     guard walkthrough.waitingPause == nil else {
       let output: String = spans.map(\.text).joined().trimmed
       return fail(
         in: walkthrough, step.line,
         "\(location): unexpected output from \(inspection.command): \(output)")
     }
+    // For a `rewind` inspection, the change that it went back to must match `to`.
     if let target = inspection.target,
       walkthrough.console.snapshot.shownChange.map({ target.matches($0, before.world) }) != true
     {

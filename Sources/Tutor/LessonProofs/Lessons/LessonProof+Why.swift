@@ -3,6 +3,8 @@ import LessonContent
 import Lessons
 import Narration
 
+/// The checks of the `why` command in `kubestep check`. Each types `why` in a copy of the lesson's
+/// session. Its reply is a list of rows, each with a role such as goal or healthy.
 extension LessonProof {
   /// After an answer, `why` must explain the question instead of looking at the cluster.
   mutating func proveExplanation(in walkthrough: Walkthrough, after answer: String) {

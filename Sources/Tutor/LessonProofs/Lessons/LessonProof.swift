@@ -6,7 +6,7 @@ import Timeline
 
 /// Checks one lesson: its structure, its texts, and every path through it that its file describes.
 ///
-/// `proof(of:id:_:_:)` runs the checks in order. `+FilterInput` and `+Goals` only read the files.
+/// `proof(of:id:_:_:)` runs the checks in order. `+Texts` and `+Goals` only read the files.
 /// `+Play`, `+Walks`, `+Scenario` and `+Freedom` run the lesson, while `+Commands`, `+Screens`,
 /// `+Pictures`, `+Parts` and `+Why` examine what it shows. `+Causes` explains failures.
 struct LessonProof {
@@ -103,6 +103,7 @@ struct LessonProof {
 
   // MARK: Shape
 
+  /// Checks the built-in course's conventions on the number and order of steps.
   private mutating func checkShape() {
     let steps = lesson.steps
     count("steps", steps.count)
@@ -114,6 +115,7 @@ struct LessonProof {
     {
       fail(as: .style, next.line, "\(step.id) and \(next.id) are consecutive text steps")
     }
+    // The runs of consecutive steps in which the learner types no command.
     let runs = steps.split { $0.kind == .task || $0.walkPauses.contains { $0.inspection != nil } }
     for run in runs where run.count > 2 {
       let ids = run.map(\.id).joined(separator: ", ")

@@ -2,6 +2,8 @@ import Answers
 import CourseFormat
 import LessonContent
 
+/// Validates `phrases.yaml` for `kubestep check`. An `AnswerReader` interprets typed answers to one
+/// question, and its `listed` holds that question's entries from the file.
 extension PhraseFile {
   /// Returns a problem for each entry of the phrase file, which lists other wordings of answers,
   /// that names an unknown question or answer, or whose phrase matches two answers.
@@ -10,6 +12,7 @@ extension PhraseFile {
       guard let reader = reader(id) else {
         return [entry.problem("this folder has no question \(id)")]
       }
+      // Every wording that the reader knows, grouped by its normalized text.
       let owners: [[String]: [KnownWording]] = Dictionary(grouping: reader.knownWordings) {
         Gist.verbatim($0.text)
       }
@@ -19,6 +22,7 @@ extension PhraseFile {
           let expected: String = texts.isEmpty ? "a \(reader.form.rawValue)" : "one of \(texts)"
           return [entry.problem("\"\(listed.answer)\" is not an answer; expected \(expected)")]
         }
+        // `only` is nil if the answers that a phrase leads to are not all the same.
         return listed.phrases.filter { phrase in
           reader.only([answer] + (owners[Gist.verbatim(phrase)] ?? []).map(\.answer)) == nil
         }.map { entry.problem("\"\($0)\" stands for two different answers; remove it from one") }

@@ -4,6 +4,8 @@ import Tree
 
 /// The kinds and field names that command lines spell out in manifests and patches. It reads
 /// here-documents and single-quoted arguments, but not edits with tools such as sed.
+///
+/// `kubestep check` uses it to verify that an exam's solution needs only fields that are taught.
 struct ManifestTerms {
   /// The fields whose keys are chosen by the user, and so are not field names.
   private static let maps: Set<String> = [
@@ -22,6 +24,7 @@ struct ManifestTerms {
       }
       let pieces: [Substring] = line.split(separator: "'", omittingEmptySubsequences: false)
       let isPatch: Bool = line.contains(" patch ") || line.contains("--overrides")
+      // After splitting at single quotes, the odd pieces are the quoted ones.
       for index in stride(from: 1, to: pieces.count, by: 2) {
         let text = String(pieces[index])
         add(documents: isPatch ? text : text.replacing("\\n", with: "\n"), isPatch: isPatch)
@@ -40,6 +43,7 @@ struct ManifestTerms {
         // An operation of a JSON patch names its fields in a path.
         let path: [Substring] = part["op"] == nil ? [] : part.text("path").split(separator: "/")
         let value: Value = part["op"] == nil ? part : part["value"] ?? .null
+        // Nest the value under its path, so that it reads like a merge patch.
         add(path.reversed().reduce(value) { .object(Fields([(String($1), $0)])) }, under: "")
       }
     }

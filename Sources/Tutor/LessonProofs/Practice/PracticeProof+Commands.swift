@@ -8,6 +8,9 @@ import Messages
 import Shell
 
 /// Audits the commands of questions, tasks and demonstrations.
+///
+/// `CommandAudit` finds the commands that fail although the item's `expectations` do not say so.
+/// These methods turn its problems into findings of `kubestep check`, at the item's YAML line.
 extension PracticeProof {
   mutating func audit(_ template: Template, _ body: (inout CommandAudit) -> Void) {
     audit(template.name, template.ownEntry, body)

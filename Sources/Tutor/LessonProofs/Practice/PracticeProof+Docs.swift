@@ -6,6 +6,9 @@ import Scoring
 
 /// Checks that the examples of `docs` work, that each exam competency is taught and tested, and
 /// that every manifest field in a solution appears in `docs` or a linked lesson step.
+///
+/// This is part of `kubestep check`. `docs` is the tutor's offline stand-in for the official
+/// documentation: a page for each topic, with a manifest or commands as its example.
 extension PracticeProof {
   /// The argument of `check` that selects only these proofs.
   package static let docsTarget: String = "docs"
@@ -32,6 +35,7 @@ extension PracticeProof {
       }
       count("examples")
     }
+    // Another course opts in to the coverage check by linking any competency to a step.
     let needsCoverage: [Curriculum] = practice.exams.filter { exam in
       practice.files.isBuiltIn
         || exam.domains.flatMap(\.competencies).contains { !$0.steps.isEmpty }
@@ -49,6 +53,7 @@ extension PracticeProof {
     if !library.entries.isEmpty { checkSolutions(against: library, texts) }
   }
 
+  /// Runs a page's setup, applies or saves its file, and runs its commands. Returns what failed.
   private func failures(of entry: SearchEntry, page: String, in world: Console) -> [String] {
     guard !entry.code.isEmpty || !entry.commands.isEmpty else { return ["it has no example"] }
     var console: Console = world
@@ -85,6 +90,7 @@ extension PracticeProof {
       Set(texts.flatMap { $0.split { !$0.isLetter && !$0.isNumber } }.map(String.init))
     }
     let documented: Set<String> = words(in: library.entries.map(library.page(of:)))
+    // Check each fault's solution. A combination only reuses the faults of another task.
     for owner in practice.tasks where owner.combination == nil {
       for template in owner.faults.isEmpty ? [owner] : owner.faults {
         guard let task = try? ExamTask(template, seed: 1) else { continue }

@@ -10,7 +10,9 @@ import Shell
 import Typography
 import Why
 
-/// Proves a task's faults: each can be found with real commands, and `why` names it.
+/// The checks of a troubleshooting task in `kubestep check`. A fault is a defect that is injected
+/// into the task's setup. Its symptom is a command that shows the trouble, and its clues are
+/// commands whose output reveals the cause. Each clue must work, and `why` must name the cause.
 extension PracticeProof {
   /// The rows that a terminal of 80×24 has between a typed line and the next prompt.
   private static let answerRows: Int = 22
@@ -19,6 +21,7 @@ extension PracticeProof {
     count("faults")
     check([fault.cause], template)
     let share: Int = task.assignment.share(of: task.assignment.judged(in: start, atRest: true))
+    // A share is in thousandths of the task's points.
     if share > 0 { fail(template, "waiting without a repair earns \(share / 10)%") }
     var console: Console = start
     let log: [CommandLog.Line] = CommandLog.record { console.type([fault.symptom]) }
@@ -35,6 +38,7 @@ extension PracticeProof {
     }
     for item in evidence where !item.excerpt.isEmpty {
       let isShown: Bool = scene.output(of: item.command, &cache).text.contains(item.excerpt)
+      // It is wrong if the excerpt is missing, or is shown although its absence is the evidence.
       guard isShown == item.isAbsence else { continue }
       let source: String = clues.contains(item) ? "find" : "the evidence of why"
       let verb: String = isShown ? "shows" : "does not show"

@@ -8,6 +8,9 @@ import Shell
 
 /// Checks the interview: a question covers each claim, each sample answer is short enough to say
 /// aloud, and each demonstration works.
+///
+/// This is part of `kubestep check`. A claim is a statement in the course's `claims.yaml`, and a
+/// follow-up is a multiple-choice question that comes after an interview question.
 extension PracticeProof {
   /// The maximum length of a sample answer. A speaker says about 150 English words or 250 Chinese
   /// characters a minute.
@@ -62,6 +65,7 @@ extension PracticeProof {
       var interview = Interview(
         [question], claims, marking: .selfAssessed, seed: 1, on: PracticeContext(language: language)
       )
+      // Go through the answer and its self-assessment, to where `show` runs the demonstration.
       for line in ["", "all", ""] { interview.type(line) }
       var printed: String = ""
       let log: [CommandLog.Line] = CommandLog.record { printed = interview.type("show") }
@@ -100,6 +104,7 @@ extension PracticeProof {
       var stage = PracticeContext(language: language)
       stage.isHeadless = true
       var interview = Interview([question], nil, marking: .followUps, seed: 1, on: stage)
+      // Go through the answer and its self-assessment, to the first follow-up.
       for line in ["", "none"] { interview.type(line) }
       while let (followUp, index) = interview.openFollowUp {
         for problem in Self.problems(of: followUp, in: interview) {

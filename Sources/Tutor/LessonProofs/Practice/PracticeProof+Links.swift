@@ -3,7 +3,9 @@ import LessonContent
 import Scoring
 import Tree
 
-/// Proves that every question, task, mark and follow-up names the step that teaches it.
+/// Checks, for `kubestep check`, that every question, task, mark and follow-up links to the lesson
+/// step that teaches it. A `Template` is a question or task as its YAML defines it, a mark is one
+/// scored goal of a task, and a `StudyLink` is a lesson ID with a step ID.
 extension PracticeProof {
   /// In the built-in course, an item's step must rank within this many best matches for its words.
   /// The limit is higher for a question, which has fewer distinctive words than a task.
@@ -16,6 +18,7 @@ extension PracticeProof {
     }
     for template in practice.questions + practice.tasks where template.combination == nil {
       guard course.items.contains(where: { $0.id == template.lesson }) else {
+        // Stay silent if an ID could not be read, because that is already reported.
         if course.items.allSatisfy(\.hasID), template.entry.file.root["lesson"]?.isDamaged == false
         {
           fail(template, "unknown lesson \(template.lesson)")
@@ -24,6 +27,7 @@ extension PracticeProof {
       }
       // The task's text must fit every fault, so it says little about where one is taught.
       let faults: [Entry] = template.entry["faults"]?.items ?? []
+      // Only exam tasks have a topic. Outside the built-in course, they may omit the step.
       let needsStep: Bool = template.topic.isEmpty || files.isBuiltIn
       let entries: [Entry] = (faults.isEmpty ? [template.entry] : faults).filter {
         only.isEmpty || only.contains(template.id) || only.contains($0["id"]?.value.brief ?? "")
@@ -35,6 +39,7 @@ extension PracticeProof {
         }
         check(links.main, of: entry, needsStep: needsStep, index)
       }
+      // `study` overrides the link, so `lesson` and `step` have not been checked yet.
       if template.entry["study"] != nil {
         let topic = StudyLink(lesson: template.lesson, step: template.step)
         checkTarget(topic, of: template.entry, id: template.id, index)
@@ -83,6 +88,7 @@ extension PracticeProof {
     // An explicit `study` field skips the word match, because a step can teach a point in other
     // words.
     guard checkTarget(link, of: entry, id: id, index), entry["study"] == nil else { return }
+    // Only a task has `marks`, and only a fault has `cause`.
     let limit: Int =
       (entry["marks"] ?? entry["cause"]) == nil ? Self.matches.question : Self.matches.task
     let best: [StudyLink] =
@@ -125,6 +131,7 @@ private struct StepIndex {
       let found: [Int] = occurrences[word] ?? []
       for step in found { scores[step] += 1_000_000 / found.count }
     }
+    // Highest score first, then in course order.
     return steps.indices.sorted { (scores[$1], $0) < (scores[$0], $1) }.prefix(limit).map {
       steps[$0]
     }

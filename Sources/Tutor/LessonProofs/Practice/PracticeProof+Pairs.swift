@@ -4,7 +4,8 @@ import LessonContent
 import Scoring
 import Timeline
 
-/// Proves a task with two faults: each can be found in turn, and only both repairs pass.
+/// Checks an exam task with two injected faults, for `kubestep check`. The clues of each, which are
+/// commands that reveal its cause, must work in turn, and one repair alone must not pass.
 extension PracticeProof {
   mutating func provePairs(of owner: Template, seed: UInt64) {
     for template in options.sample(1, of: owner.pairs) {
@@ -22,9 +23,11 @@ extension PracticeProof {
         var console: Console = start
         console.type(fault.solution)
         let share: Int = task.assignment.share(of: task.assignment.lastingMarks(in: console))
+        // The share is in thousandths, and the pass mark in percent.
         if share >= PracticeDefaults.examPassMark * 10 {
           fail(template, "repairing only \(fault.id) earns \(share / 10)%")
         }
+        // The second fault's clues need to work only after the first is repaired.
         guard index == 0 else { continue }
         console.type(["sleep 60"])
         proveClues(of: task.faults[1], template, in: console)

@@ -9,6 +9,10 @@ import PracticeSessions
 import Shell
 
 /// Asks a question as a quiz does, and answers it in every way that its file names.
+///
+/// This is part of `kubestep check`. A `Template` is the question's YAML, and a `QuizQuestion` is
+/// its instance for one seed. The correct answer is usually computed by running the question's
+/// commands, its experiment. Scores are in thousandths.
 extension PracticeProof {
   mutating func prove(_ question: QuizQuestion, _ template: Template, _ seed: UInt64) {
     var texts = [question.ask, question.explanation] + question.hints + question.options
@@ -76,10 +80,12 @@ extension PracticeProof {
     let computed: [CommandLog.Line] = CommandLog.record {
       right = question.right(after: end, firstEvent: console.world.journal.count)
     }
+    // `runExperiment` skips commands that only print a report, so run those for the audit.
     let reports: [CommandLog.Line] = CommandLog.record {
       var copy: Console = console
       if question.experiment.contains(where: \.isReportCommand) { copy.type(question.experiment) }
     }
+    // These texts are evaluated in the world before the experiment, the explanation after it.
     var before: [Prose] = [asked.ask] + asked.hints + asked.options + asked.places
     before += asked.reasons.compactMap(\.self) + asked.corrections.map(\.words)
     audit(template) { audit in
@@ -114,6 +120,7 @@ extension PracticeProof {
       fail(as: .style, template, "an answer that is not computed needs a source")
     }
     let shown = asked.options.map { option in option.text }
+    // In an imported matching question, several items can have the same answer.
     let allowsRepeats = question.key != nil && question.form == .match
     if !allowsRepeats,
       shown.enumerated().contains(where: { shown[..<$0.offset].contains($0.element) })

@@ -13,6 +13,9 @@ import Timeline
 /// This file selects the items and checks tasks. The extensions check questions (`+Questions`),
 /// faults (`+Faults`, `+Pairs`), the interview (`+Interview`), links to lesson steps (`+Links`),
 /// `docs` (`+Docs`) and failing commands (`+Commands`).
+///
+/// A `Template` is an item as its YAML defines it. A task is scored by marks; a guard is a mark
+/// that must hold throughout and earns nothing. A fault is a defect injected into a task's setup.
 package struct PracticeProof: Sendable {
   let practice: Practice
   let course: Course
@@ -149,10 +152,12 @@ package struct PracticeProof: Sendable {
       }
     }
     for owner in shard.items(of: tasks(only), inRunsOf: 2) {
+      // A combination injects two of another task's faults at once.
       guard owner.combination == nil else {
         if isSelected(owner) { provePairs(of: owner, seed: seed) }
         continue
       }
+      // Check the task once with each of its faults, unless it has none or its fault is fixed.
       var specs: [TaskSpec] = []
       for template in owner.faults.isEmpty || owner.variant.fault != nil ? [owner] : owner.faults
       where isSelected(owner) || isSelected(template) {
@@ -205,6 +210,7 @@ package struct PracticeProof: Sendable {
     let start: Check.Scene = task.scene(of: console)
     let guards: SharedGuards = task.guards(
       from: DeferredConsole { [console] in console }, atRest: isAtRest)
+    // At the start, every guard must hold and no other mark.
     for (index, isEarned) in task.judged(in: start).met.enumerated() {
       let mark: TaskSpec.Mark = task.marks[index]
       if isEarned, !mark.isGuard {
@@ -217,6 +223,7 @@ package struct PracticeProof: Sendable {
           "this guard fails before the task starts: \(mark.words.text)")
       }
     }
+    // Each solution must earn every mark. Number 0 is the main one.
     var isSolved: Bool = true
     for (number, solution) in ([task.solution] + (options.isQuick ? [] : task.alternativeSolutions))
       .enumerated()
@@ -252,6 +259,7 @@ package struct PracticeProof: Sendable {
         explain(mark, at: index, template, scene, "\(name) fails \"\(mark.words.text)\"")
       }
     }
+    // Test the marks with altered solutions, and then with the author's wrong attempts.
     if isSolved { vary(task, template, from: console, guards) }
     for attempt in task.attempts where !options.isQuick {
       var copy = console
@@ -265,6 +273,7 @@ package struct PracticeProof: Sendable {
       if practice.files.isBuiltIn, let text = earned.unreadableDifference {
         fail(template, "after an attempt, this difference is hard to read: " + text)
       }
+      // Rounds thousandths to a percentage.
       let earns = (task.share(of: earned) + 5) / 10
       guard earns != attempt.earns else { continue }
       let results: [String] = zip(task.marks, earned.met).map { mark, isEarned in

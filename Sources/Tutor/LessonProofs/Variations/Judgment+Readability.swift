@@ -1,6 +1,8 @@
 import Judging
 import Typography
 
+/// `kubestep check` uses this to test the feedback on the built-in course's wrong attempts. A
+/// `Difference` is the sentence "expected X, found Y" that is shown under a failed goal.
 extension Judgment {
   /// Three rows under a mark in an 80-column terminal.
   private static let longestDifference: Int = 222

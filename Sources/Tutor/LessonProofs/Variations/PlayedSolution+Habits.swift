@@ -1,6 +1,8 @@
 import Judging
 import Resources
 
+/// `kubestep check` tests a task's checks with variations of its solution. These must still pass.
+/// `initial` and `final` list the objects before and after the solution.
 extension PlayedSolution {
   /// Returns variations with harmless extra commands that learners often run, such as listing
   /// objects or starting a test pod.

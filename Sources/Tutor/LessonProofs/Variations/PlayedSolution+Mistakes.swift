@@ -6,6 +6,11 @@ import Resources
 import Simulation
 import Tree
 
+/// `kubestep check` tests a task's checks with variations of its solution. These must fail.
+///
+/// `lines` is the solution, and `states[n]` the console before line `n`. `initial` and `final` list
+/// the objects before and after it, and `written` those that it changes. A variation's trailing
+/// closure confirms that the mistake took effect.
 extension PlayedSolution {
   /// Returns wrong solutions that are derived from this one.
   func mistakes(_ random: inout Random) -> [Variation] {
@@ -45,6 +50,7 @@ extension PlayedSolution {
         }).first,
         let first = line[flag.upperBound...].first
       else { return nil }
+      // The selector ends at its closing quote, or else at the next space.
       let last: Character = "'\"".contains(first) ? first : " "
       let rest: Substring = line[flag.upperBound...].dropFirst().drop { $0 != last }.dropFirst()
       let wide: String = "\(line[..<flag.lowerBound]) --all \(rest.trimmed)"
@@ -119,6 +125,7 @@ extension PlayedSolution {
     let selected: String =
       "pods -n \(record.namespace) -l " + (selector["matchLabels"] ?? selector).pairs(",")
     var lines: [String] = []
+    // A workload: restore the old template, and apply its changes to the pods directly.
     if let template = old["template"] {
       let images: [[String]] = [old, new].map { spec in
         (spec[["template", "spec"]]?.list("containers") ?? []).map {
@@ -142,6 +149,7 @@ extension PlayedSolution {
       pods(matching: selector, in: record).contains(where: { $0.metadata.controller != nil })
     {
       lines = [
+        // A Service: restore the old selector, and relabel the pods to match it.
         record.patch("/spec/selector", labels),
         "kubectl label --overwrite \(selected) \(labels.pairs(" "))",
       ]
@@ -156,6 +164,7 @@ extension PlayedSolution {
   /// Objects outside the system namespaces are preferred.
   private func deletion(_ random: inout Random) -> [Variation] {
     let replaced: Set<Value> = final.newRoles(since: initial)
+    // Exclude objects that the cluster recreates, and those that the solution replaces.
     let bystanders: [any Record] = initial.protected.compactMap { initial.objects[$0] }.filter {
       !$0.namespace.isEmpty && $0.ownerReferences.isEmpty
         && !["default", "kubernetes", "kube-root-ca.crt"].contains($0.name)

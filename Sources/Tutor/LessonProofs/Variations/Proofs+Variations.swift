@@ -3,6 +3,9 @@ import Judging
 import LessonContent
 import Lessons
 
+/// Connects `VariationProof` to lessons and, below, to practice tasks. It alters a task's solution
+/// and verifies that harmless habits still pass and mistakes fail. The shared guards are the
+/// requirements of every task, such as that unrelated objects still work.
 extension LessonProof {
   /// - Parameter walkthrough: at the start of the task.
   mutating func vary(_ task: Task, _ step: Step, _ walkthrough: Walkthrough) {
@@ -30,6 +33,7 @@ extension PracticeProof {
   ) {
     // Each fault of a pair is varied by itself.
     guard let seed = variationSeed, template.combination == nil else { return }
+    // Only exam tasks have a topic.
     let isExam: Bool = !template.topic.isEmpty
     let (tried, problems): (Int, [VariationProof.Problem]) = VariationProof(
       id: template.id, solution: PlayedSolution(task.solution, from: start), policy: task.policy,

@@ -5,6 +5,9 @@ import Tree
 import Typography
 
 /// Tests a task's checks: harmless habits must keep the full score, and mistakes must lose it.
+///
+/// This is mutation testing for `kubestep check`. Each `Variation` adds, drops or replaces commands
+/// of the author's solution. `policy` has the variations that the author has waived.
 struct VariationProof {
   /// A variation that gets the wrong verdict.
   struct Problem {
@@ -18,6 +21,7 @@ struct VariationProof {
   let id: String
   let solution: PlayedSolution
   let policy: TaskPolicy
+  /// True for a lesson or quiz task, which ends as soon as its goals are met.
   let endsWhenSolved: Bool
   /// Judges a state. The second argument is true if the state is expected to pass, in which case
   /// the judge allows the same waiting time that a learner gets.

@@ -49,3 +49,18 @@
   - {run: why, out: 'only\s+on\s+192.168.56.10:2379'}
   - ssh control-plane sed -i s@127.0.0.1:2379@192.168.56.10:2379@ /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 60
   - {run: kubectl get nodes, out: node-1}
+
+- id: named-location-cycle
+  source: nginx, ngx_http_named_location in src/http/ngx_http_core_module.c
+  world: docker
+  files:
+    default.conf: |
+      server {
+        listen 80;
+        location / { try_files /none @a; }
+        location @a { try_files /none @a; }
+      }
+  steps:
+  - docker create --name web nginx && docker cp default.conf web:/etc/nginx/conf.d/ && docker start web
+  - {run: docker exec web curl -s localhost, out: 500 Internal Server Error}
+  - {run: docker logs web 2>&1, out: cycle while redirect to named location "@a"}

@@ -131,6 +131,10 @@ package struct NginxExchange: Sendable {
         isInternal = true
         verdict = runServerPhases(files)
       case .named(let name):
+        guard spendChange("redirect to named location \"\(name)\"") else {
+          verdict = .status(500)
+          continue
+        }
         isInternal = true
         guard let found = server?.locations.first(where: { $0.name == name }) else {
           logError("error", "could not find named location \"\(name)\"")

@@ -36,6 +36,8 @@ extension Fabric {
       packet.tracked = related(packet, here)
       return packet
     }
+    // A tuple needs only the ports, but TCP tracking reads the flags, so it needs a whole header.
+    if tuple.kind == IPv4.tcp, packet.bytes.count < packet.transportOffset + 20 { return packet }
     let found = self[here].netfilter?.connections.find(tuple, now)
     if let found {
       guard reopens(found.id, packet, here) else {

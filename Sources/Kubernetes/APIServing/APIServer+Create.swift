@@ -50,9 +50,15 @@ extension APIServer {
     validateReleaseRules(of: record, &errors)
     validateValues(of: record, old: nil, request, &errors)
     guard errors.isEmpty else { throw .invalid(type.resource, record.name, errors) }
-    record = try services.allocate(for: record, old: nil, release: release)
-    try Authorizer(store).checkEscalation(record, request)
-    try admitValidating(record, old: nil, request, moment)
+    let servicesBefore = services
+    do throws(Status) {
+      record = try services.allocate(for: record, old: nil, release: release)
+      try Authorizer(store).checkEscalation(record, request)
+      try admitValidating(record, old: nil, request, moment)
+    } catch {
+      services.rollBack(to: servicesBefore)
+      throw error
+    }
 
     let created = store.create(
       record, kind: request.kind, at: moment.now, cause: moment.cause)

@@ -63,8 +63,14 @@ extension APIServer {
       }
       try validate(new, old, request)
       try Authorizer(store).checkEscalation(new, request)
-      new = try services.allocate(for: new, old: old, release: release)
-      try admitValidating(new, old: old, request, moment)
+      let servicesBefore = services
+      do throws(Status) {
+        new = try services.allocate(for: new, old: old, release: release)
+        try admitValidating(new, old: old, request, moment)
+      } catch {
+        services.rollBack(to: servicesBefore)
+        throw error
+      }
     }
     new = tracked(new, old: old, request, moment)
     if type.isSame(new, old), hasSameManagers(new, old) { return Response(.record(old)) }

@@ -211,6 +211,12 @@ package struct ServiceAllocator: Sendable {
     throw .invalid(Service.resource, name, errors)
   }
 
+  /// Restores the addresses and ports of an earlier copy. The random sequence does not rewind.
+  mutating func rollBack(to earlier: ServiceAllocator) {
+    addresses = earlier.addresses
+    ports = earlier.ports
+  }
+
   /// Releases a Service's cluster IP and node ports. Other objects are ignored.
   package mutating func release(_ record: any Record) {
     guard let service = record as? Object<Service> else { return }

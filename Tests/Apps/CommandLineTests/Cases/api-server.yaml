@@ -214,3 +214,19 @@
   steps:
   - run: kubectl create -f map.yaml --dry-run=client -o jsonpath='{.data.a}|{.data.b}|{.data.c}'
     out: '^don''t \\''\|x\\\|d:$'
+
+- id: rejected-service-allocates-nothing
+  source: kubernetes/kubernetes, beginCreate and beginUpdate in pkg/registry/core/service/storage/storage.go
+  steps:
+  - kubectl create service clusterip old --tcp=80
+  - kubectl create quota none --hard=services=1,services.nodeports=0
+  - {run: kubectl create service clusterip a --tcp=80 --clusterip=10.96.0.77, exit: 1, err: exceeded quota}
+  - {run: kubectl create service nodeport b --tcp=80 --node-port=30077, exit: 1, err: exceeded quota}
+  - run: >-
+      kubectl patch service old -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30078}]}}'
+    exit: 1
+    err: exceeded quota
+  - kubectl delete quota none
+  - kubectl create service clusterip a --tcp=80 --clusterip=10.96.0.77
+  - kubectl create service nodeport b --tcp=80 --node-port=30077
+  - kubectl create service nodeport c --tcp=80 --node-port=30078

@@ -230,3 +230,12 @@
   - kubectl create service clusterip a --tcp=80 --clusterip=10.96.0.77
   - kubectl create service nodeport b --tcp=80 --node-port=30077
   - kubectl create service nodeport c --tcp=80 --node-port=30078
+
+- id: secret-stays-immutable
+  source: kubernetes/kubernetes, ValidateSecretUpdate in pkg/apis/core/validation
+  steps:
+  - kubectl create secret generic s --from-literal=a=b
+  - kubectl patch secret s -p '{"immutable":true}'
+  - run: kubectl patch secret s -p '{"immutable":false}'
+    exit: 1
+    err: 'immutable: Forbidden: field is immutable when `immutable` is set'

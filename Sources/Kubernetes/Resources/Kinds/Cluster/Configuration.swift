@@ -138,9 +138,11 @@ public struct Secret: Kind {
 
   public func validateUpdate(from old: Secret, _ metadata: Metadata, _ errors: inout FieldErrors) {
     if type != old.type { errors.invalid("type", string: type, "field is immutable") }
-    if old.immutable == true, data != old.data {
-      errors.forbidden("data", "field is immutable when `immutable` is set")
+    guard old.immutable == true else { return }
+    if immutable != true {
+      errors.forbidden("immutable", "field is immutable when `immutable` is set")
     }
+    if data != old.data { errors.forbidden("data", "field is immutable when `immutable` is set") }
   }
 }
 

@@ -53,7 +53,8 @@ public enum QuotaUsage {
   }
 
   /// A pod's total requests or limits: the pod-level amount if it is set, and otherwise the sum
-  /// over the containers or the largest init container, whichever is greater.
+  /// over the containers and sidecars or, if that is greater, the largest init container plus the
+  /// sidecars before it.
   public static func total(
     _ pod: Object<Pod>, _ part: KeyPath<ResourceRequirements, NamedValues<Quantity>>
   ) -> NamedValues<Quantity> {
@@ -63,11 +64,22 @@ public enum QuotaUsage {
         sum[name] = (sum[name] ?? .zero) + amount
       }
     }
+    var sidecars = NamedValues<Quantity>()
+    var initPeak = NamedValues<Quantity>()
     for container in pod.spec.initContainers {
       for (name, amount) in container.resources[keyPath: part] {
-        if let current = sum[name], !(current < amount) { continue }
-        sum[name] = amount
+        let withSidecars: Quantity = sidecars[name].map { $0 + amount } ?? amount
+        if container.restartPolicy == "Always" {
+          sidecars[name] = withSidecars
+          sum[name] = (sum[name] ?? .zero) + amount
+        } else if initPeak[name].map({ $0 < withSidecars }) ?? true {
+          initPeak[name] = withSidecars
+        }
       }
+    }
+    for (name, amount) in initPeak {
+      if let current = sum[name], !(current < amount) { continue }
+      sum[name] = amount
     }
     if let podLevel = pod.podResources {
       for (name, amount) in podLevel[keyPath: part] { sum[name] = amount }

@@ -137,3 +137,21 @@
   - {run: kubectl get pod shared -o yaml, out: 'qosClass: BestEffort', lacks: ['^ +generation:', observedGeneration]}
   - {run: kubectl apply -f rules.yaml, err: unknown field .*restartPolicyRules, exit: 1}
   - {run: kubectl get endpoints, lacks: Warning}
+
+- id: quota-counts-sidecars
+  source: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/#resource-sharing-within-containers
+  files:
+    pod.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: p}
+      spec:
+        initContainers:
+        - {name: side, image: redis, restartPolicy: Always, resources: {requests: {cpu: 100m, memory: 10Mi}}}
+        - {name: setup, image: busybox, command: ["true"], resources: {requests: {cpu: 50m, memory: 50Mi}}}
+        containers:
+        - {name: web, image: nginx, resources: {requests: {cpu: 200m, memory: 20Mi}}}
+  steps:
+  - kubectl create quota q --hard=cpu=1,memory=1Gi
+  - kubectl create -f pod.yaml
+  - {run: "kubectl get quota q -o jsonpath='{.status.used.cpu} {.status.used.memory}'", out: ^300m 60Mi$}

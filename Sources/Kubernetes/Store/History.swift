@@ -20,7 +20,8 @@ public struct History: Sendable {
   /// Appends a change. If that drops the older generation, returns the last dropped revision.
   mutating func append(_ change: consuming Change) -> Int64? {
     var forgotten: Int64?
-    if newer.count == generationSize {
+    // `removeAll(before:)` can leave more than one generation in `newer`.
+    if newer.count >= generationSize {
       startIndex += older.count
       forgotten = older.last?.revision
       older = newer

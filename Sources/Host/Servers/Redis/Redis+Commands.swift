@@ -137,6 +137,7 @@ extension Redis {
       }
       for index in stride(from: 0, to: arguments.count, by: 2) {
         keys[arguments[index]] = .text(arguments[index + 1])
+        expiries[arguments[index]] = nil
       }
       return .ok
     case "MGET":

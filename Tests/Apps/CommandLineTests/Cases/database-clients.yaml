@@ -45,3 +45,12 @@
   - {run: docker exec -e FLAT=1 js node new.js, exit: 1, err: 'ECONNREFUSED 127\.0\.0\.1:6379'}
   - {run: docker exec -e CLOSED=1 js node new.js, exit: 1, err: The client is closed}
   - {run: "docker run -i --network net python:3.12 sh -c 'pip install redis && python' < read.py", out: "^b'oak' oak True oak\n.b'tree'.$"}
+
+- id: mset-clears-expiry
+  source: redis/redis, msetGenericCommand in src/t_string.c
+  world: docker
+  steps:
+  - docker run -d --name cache redis:7
+  - docker exec cache redis-cli set a 1 ex 100
+  - docker exec cache redis-cli mset a 2
+  - {run: docker exec cache redis-cli ttl a, out: '-1$'}

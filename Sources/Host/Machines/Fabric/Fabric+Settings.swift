@@ -104,6 +104,7 @@ extension NetworkNamespace {
 
   /// False for a parameter whose value is stored but not used.
   static func takesEffect(_ name: String) -> Bool {
+    if name == "net.ipv4.icmp_echo_ignore_all" { return true }
     if name.hasSuffix(".forwarding") { return name == "net.ipv4.conf.all.forwarding" }
     return !defaults.contains { $0.name == name } && !name.hasPrefix("net.ipv4.conf.default.")
   }

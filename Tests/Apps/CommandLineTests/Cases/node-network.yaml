@@ -117,3 +117,11 @@
   steps:
   - ssh node-1 systemctl stop kubelet; sleep 70
   - {run: kubectl describe node node-1, out: [NetworkUnavailable +False, Ready +Unknown]}
+
+- id: ignoring-pings-takes-effect
+  source: https://docs.kernel.org/networking/ip-sysctl.html
+  world: docker
+  steps:
+  - docker run -d --name box --privileged nicolaka/netshoot sleep infinity
+  - docker exec box sysctl -w net.ipv4.icmp_echo_ignore_all=1
+  - {run: docker exec box ping -c 1 -W 1 127.0.0.1, exit: 1, out: 100% packet loss}

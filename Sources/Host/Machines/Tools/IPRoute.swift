@@ -49,7 +49,6 @@ enum IPRouteCommand {
     var routes = sorted(view.routes)
     var hiddenDevice: DeviceIndex?
     var exactPrefix: CIDR?
-    var mainTableCount = routes.count
     var isAll = false
     if style.family == "6" { routes = [] }
     while let word = words.next() {
@@ -58,7 +57,6 @@ enum IPRouteCommand {
         switch try words.value(word, &host) {
         case "local", "255": routes = local(view)
         case "all":
-          mainTableCount = routes.count
           routes += local(view)
           isAll = true
         case "main", "254": break
@@ -96,9 +94,9 @@ enum IPRouteCommand {
       }
     }
     if let exactPrefix { routes = routes.filter { $0.destination == exactPrefix } }
-    for (row, route) in routes.enumerated() {
+    for route in routes {
       var text = route.text(device: view.space.deviceName(route.device))
-      if isAll, row >= mainTableCount {
+      if isAll, !view.routes.contains(route) {
         text = text.replacing(" proto kernel", with: " table local proto kernel")
       }
       if hiddenDevice != nil {

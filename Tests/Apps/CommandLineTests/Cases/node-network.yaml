@@ -125,3 +125,10 @@
   - docker run -d --name box --privileged nicolaka/netshoot sleep infinity
   - docker exec box sysctl -w net.ipv4.icmp_echo_ignore_all=1
   - {run: docker exec box ping -c 1 -W 1 127.0.0.1, exit: 1, out: 100% packet loss}
+
+- id: filtered-routes-name-their-table
+  source: iproute2, print_route in ip/iproute.c
+  world: docker
+  steps:
+  - docker run -d --name box nicolaka/netshoot sleep infinity
+  - {run: docker exec box ip route show table all dev lo, out: '^local 127\.0\.0\.0/8 table local proto kernel'}

@@ -65,7 +65,11 @@ package struct Trust: Sendable {
       }
       path.append(issuer)
       if !issuer.isAuthority { return (path, problem(79)) }
-      if !current.isSigned(by: issuer) { return (path.dropLast(), problem(7)) }
+      if !current.isSigned(by: issuer) {
+        // The error belongs to the certificate that carries the signature, not to its issuer.
+        path.removeLast()
+        return (path, problem(7))
+      }
       current = issuer
     }
     // Validity periods are checked from the root down.

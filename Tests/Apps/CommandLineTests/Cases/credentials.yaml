@@ -115,3 +115,11 @@
   - ssh control-plane 'cp /etc/kubernetes/pki/etcd/* /tmp'
   - {run: "ssh control-plane 'cd /tmp; etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://192.168.56.10:2379 get /registry/namespaces/default --keys-only'", out: /registry, exit: 0}
   - {run: "ssh control-plane 'cd /tmp; etcdctl --cacert ca.crt --cert peer.crt --key peer.key --endpoints https://127.0.0.1:2399 get a'", err: deadline exceeded, exit: 1}
+
+- id: signature-failure-names-the-signed-certificate
+  source: openssl/openssl, internal_verify in crypto/x509/x509_vfy.c
+  steps:
+  - for n in a b; do openssl req -x509 -newkey rsa:2048 -nodes -keyout $n.key -out $n.crt -subj /CN=ca 2>/dev/null; done
+  - openssl req -new -newkey rsa:2048 -nodes -keyout c.key -out c.csr -subj /CN=leaf 2>/dev/null
+  - openssl x509 -req -in c.csr -CA a.crt -CAkey a.key -out c.crt
+  - {run: openssl verify -CAfile b.crt c.crt 2>&1, exit: 2, out: 'CN ?= ?leaf\nerror 7 at 0 depth'}

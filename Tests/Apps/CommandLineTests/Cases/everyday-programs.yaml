@@ -65,3 +65,29 @@
   steps:
   - {run: 'docker run --rm -v $PWD:/a python:3.12 python /a/a.py', out: ^3$}
   - {run: 'docker run --rm -v $PWD:/a node:20 node /a/a.js', out: ^3$}
+
+- id: python-try-else
+  source: https://docs.python.org/3/reference/compound_stmts.html#else-clause
+  world: docker
+  files:
+    else.py: |
+      try:
+          try:
+              print("body")
+          except ValueError:
+              print("inner")
+          else:
+              int("x")
+          finally:
+              print("finally")
+      except ValueError:
+          print("outer")
+      for text in ["1", "x", "2"]:
+          try:
+              int(text)
+          except ValueError:
+              print("bad")
+          else:
+              print(text)
+  steps:
+  - {run: docker run -i python:3.12 python < else.py, out: '^body\nfinally\nouter\n1\nbad\n2$'}

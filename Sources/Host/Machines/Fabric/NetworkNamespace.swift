@@ -46,8 +46,6 @@ package struct NetworkNamespace: Sendable {
   var taps = 0
   /// The counter for the identification field of IPv4 headers.
   var nextIdentification: UInt16
-  /// The packet counter of iptables' `statistic --mode nth`.
-  var ruleTicks: UInt32 = 0
   var random: Random
 
   init(_ id: NamespaceID, name: String, machine: MachineID, random: Random) {

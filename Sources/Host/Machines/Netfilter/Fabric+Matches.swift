@@ -4,8 +4,10 @@ import Wire
 /// Matches packets against a rule's conditions.
 extension Fabric {
   /// True if a packet meets all of a rule's conditions. `names` are its ingress and egress devices.
+  /// The caller stores `nthCount` back in the rule.
   mutating func matches(
-    _ rule: Rule, _ packet: Packet, _ here: NamespaceID, _ names: (String, String)
+    _ rule: Rule, _ packet: Packet, _ here: NamespaceID, _ names: (String, String),
+    nthCount: inout UInt32
   ) -> Bool {
     if let condition = rule.source, condition.value.contains(packet.source) == condition.isInverted
     {
@@ -25,7 +27,7 @@ extension Fabric {
     if let condition = rule.egress, isNamed(names.1, condition.value) == condition.isInverted {
       return false
     }
-    for match in rule.matches where !holds(match, packet, here) { return false }
+    for match in rule.matches where !holds(match, packet, here, &nthCount) { return false }
     return true
   }
 
@@ -36,7 +38,7 @@ extension Fabric {
 
   /// Evaluates one match extension. The `statistic` and `recent` matches change state.
   mutating func holds(
-    _ match: Rule.Match, _ packet: Packet, _ here: NamespaceID
+    _ match: Rule.Match, _ packet: Packet, _ here: NamespaceID, _ nthCount: inout UInt32
   ) -> Bool {
     let at = packet.transportOffset
     switch match {
@@ -91,8 +93,8 @@ extension Fabric {
     case .random(let share): return self[here].random.next() >> 33 < UInt64(share)
     case .nth(let every, let offset):
       guard every > 0 else { return false }
-      self[here].ruleTicks += 1
-      return (self[here].ruleTicks - 1) % every == offset
+      defer { nthCount &+= 1 }
+      return nthCount % every == offset
     case .account: return true
     case .set(let name, let isSource, _, let isInverted):
       guard let set = self[here].netfilter?.sets[name] else { return false }

@@ -121,9 +121,15 @@ extension Fabric {
     guard depth < 64, let count = self[here].netfilter?.tables[table].chains[chain].rules.count
     else { return .drop }
     for index in 0..<count {
-      guard let rule = self[here].netfilter?.tables[table].chains[chain].rules[index],
-        matches(rule, packet, here, names)
-      else { continue }
+      guard let rule = self[here].netfilter?.tables[table].chains[chain].rules[index] else {
+        continue
+      }
+      var nthCount = rule.nthCount
+      let isMatch = matches(rule, packet, here, names, nthCount: &nthCount)
+      if nthCount != rule.nthCount {
+        self[here].netfilter?.tables[table].chains[chain].rules[index].nthCount = nthCount
+      }
+      guard isMatch else { continue }
       self[here].netfilter?.tables[table].chains[chain].rules[index].packets += 1
       self[here].netfilter?.tables[table].chains[chain].rules[index].bytes += UInt64(
         packet.ipLength)

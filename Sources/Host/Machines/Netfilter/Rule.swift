@@ -63,6 +63,8 @@ package struct Rule: Hashable, Sendable {
   package var target = Target.none
   package var packets: UInt64 = 0
   package var bytes: UInt64 = 0
+  /// The number of packets that have reached the rule's `statistic --mode nth` match.
+  var nthCount: UInt32 = 0
 
   /// Compares rules without their counters, as `-D` and `-C` do.
   func isSame(as other: Rule) -> Bool {
@@ -70,8 +72,10 @@ package struct Rule: Hashable, Sendable {
     var right = other
     left.packets = 0
     left.bytes = 0
+    left.nthCount = 0
     right.packets = 0
     right.bytes = 0
+    right.nthCount = 0
     return left == right
   }
 }

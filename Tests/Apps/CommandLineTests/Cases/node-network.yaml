@@ -132,3 +132,12 @@
   steps:
   - docker run -d --name box nicolaka/netshoot sleep infinity
   - {run: docker exec box ip route show table all dev lo, out: '^local 127\.0\.0\.0/8 table local proto kernel'}
+
+- id: each-nth-rule-counts-for-itself
+  source: Linux, statistic_mt in net/netfilter/xt_statistic.c
+  world: docker
+  steps:
+  - docker run -d --name box --privileged nicolaka/netshoot sleep infinity
+  - for i in 1 2; do docker exec box iptables -A OUTPUT -p icmp -m statistic --mode nth --every 2 --packet 0; done
+  - docker exec box ping -c 4 127.0.0.1
+  - {run: "docker exec box iptables -vnL OUTPUT | awk '/nth/ {print $1}' | xargs", out: ^4 4$}

@@ -10,8 +10,10 @@ struct Cycle: Sendable {
   var spread: PodTopologySpread.FilterState?
   var podAffinity: InterPodAffinity.FilterState?
   var volumes: VolumeBinding.State?
-  /// True if another pod already uses one of this pod's ReadWriteOncePod claims.
-  var isClaimTaken = false
+  /// The names of this pod's ReadWriteOncePod claims.
+  var exclusiveClaims: [String] = []
+  /// The number of other pods that use one of `exclusiveClaims`.
+  var claimConflicts: Int64 = 0
   /// The only nodes to consider, and the plugin that restricted them (`PreFilterResult`).
   var onlyNodes: (names: [String], plugin: String)?
   /// A PreFilter rejection, which applies to every node.
@@ -91,6 +93,7 @@ struct Cycle: Sendable {
   /// like the plugins' `AddPod` and `RemovePod`.
   mutating func assume(_ other: NodeRecord.Placed, on node: Object<Node>, sign: Int64) {
     let demand = demand
+    if VolumeRestrictions.conflicts(other, self) { claimConflicts += sign }
     spread?.assume(other, on: node, demand, sign: sign)
     podAffinity?.assume(other, on: node, pod, sign: sign)
   }

@@ -17,21 +17,23 @@ enum VolumeRestrictions {
       return snapshot.storage.claims[key]?.accessModes.contains("ReadWriteOncePod") ?? false
     }
     if exclusive.isEmpty { return }
-    cycle.isClaimTaken = snapshot.nodes.contains { uses($0, cycle.demand.namespace, exclusive) }
+    cycle.exclusiveClaims = exclusive
+    for info in snapshot.nodes {
+      for placed in info.pods where conflicts(placed, cycle) { cycle.claimConflicts += 1 }
+    }
   }
 
   static func filter(_ cycle: Cycle) -> Rejection? {
-    guard cycle.isClaimTaken else { return nil }
+    guard cycle.claimConflicts > 0 else { return nil }
     return Rejection(
       name, .unschedulable,
       "node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode"
     )
   }
 
-  private static func uses(_ info: NodeRecord, _ namespace: String, _ claims: [String]) -> Bool {
-    info.pods.contains { placed in
-      placed.demand.content.namespace == namespace
-        && placed.demand.content.claims.contains { claims.contains($0) }
-    }
+  /// True if a placed pod uses one of the ReadWriteOncePod claims of the pod being scheduled.
+  static func conflicts(_ placed: NodeRecord.Placed, _ cycle: Cycle) -> Bool {
+    cycle.exclusiveClaims.contains { placed.demand.content.claims.contains($0) }
+      && placed.demand.content.namespace == cycle.demand.namespace
   }
 }

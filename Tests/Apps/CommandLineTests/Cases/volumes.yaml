@@ -372,3 +372,39 @@
   - {run: why pvc/data, out: Remove spec.claimRef}
   - "kubectl patch pv disk -p 'spec: {claimRef: null}'"
   - {run: kubectl get pvc, out: data +Bound}
+
+- id: preemption-frees-an-exclusive-claim
+  source: kubernetes/kubernetes, RemovePod in pkg/scheduler/framework/plugins/volumerestrictions
+  world: single
+  files:
+    low.yaml: |
+      apiVersion: v1
+      kind: PersistentVolume
+      metadata: {name: disk}
+      spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOncePod], storageClassName: manual, hostPath: {path: /data}}
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: disk}
+      spec: {resources: {requests: {storage: 1Gi}}, accessModes: [ReadWriteOncePod], storageClassName: manual}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: low}
+      spec:
+        containers: [{name: web, image: nginx}]
+        volumes: [{name: disk, persistentVolumeClaim: {claimName: disk}}]
+    high.yaml: |
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: high}
+      spec:
+        priorityClassName: high
+        containers: [{name: web, image: nginx}]
+        volumes: [{name: disk, persistentVolumeClaim: {claimName: disk}}]
+  steps:
+  - kubectl create priorityclass high --value=1000 && kubectl create -f low.yaml
+  - kubectl wait --for=condition=Ready pod/low
+  - kubectl create -f high.yaml
+  - sleep 60
+  - {run: kubectl get pods, out: high +1/1 +Running, lacks: low}

@@ -3,6 +3,8 @@ import Messages
 import Resources
 import Simulation
 
+import struct Wire.IPv4Address
+
 /// Why a pod's volume cannot be used. `message` is the text of the event.
 struct VolumeProblem: Sendable {
   let message: String
@@ -52,9 +54,17 @@ extension Kubelet {
     guard mountVolumes(&worker, preparation, &effects) else { return }
     effects.report(preparation.limitation)
     var error = preparation.sandboxError
-    if error == nil, let cause = reports.cniError, !worker.pod.spec.hostNetwork {
-      error =
-        "rpc error: code = Unknown desc = failed to setup network for sandbox \(quoted(worker.sandboxID)): \(cause)"
+    var podAddress = address
+    if error == nil, !worker.pod.spec.hostNetwork {
+      var cause = reports.cniError
+      if cause == nil {
+        podAddress = allocateAddress()
+        if podAddress.isEmpty { cause = fullRangeError }
+      }
+      if let cause {
+        error =
+          "rpc error: code = Unknown desc = failed to setup network for sandbox \(quoted(worker.sandboxID)): \(cause)"
+      }
     }
     if let error {
       event(
@@ -62,13 +72,17 @@ extension Kubelet {
         &effects)
       return retrySandbox(&worker, after: .seconds(12), &effects)
     }
-    let podAddress = worker.pod.spec.hostNetwork ? address : allocateAddress()
     worker.address = podAddress
     effects.wake(
       component, .runtime(pod: worker.uid, container: "", .started),
       after: Self.sandboxTime + reports.runtimeDelay)
     // This status does not include the address, which is reported once the sandbox exists.
     report(&worker, &effects)
+  }
+
+  /// The error of the host-local IPAM plugin when the node's pod range has no free address.
+  private var fullRangeError: String {
+    "failed to allocate for range 0: no IP addresses available in range set: \(IPv4Address(podNetwork + 1))-\(IPv4Address(podNetwork + 254))"
   }
 
   private func retrySandbox(

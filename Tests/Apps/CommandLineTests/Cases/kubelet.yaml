@@ -251,3 +251,14 @@
   - {run: on web-node-1 nslookup kubernetes.default.svc.cluster.local, out: 'Address: 10\.96\.0\.1$'}
   - kubectl expose pod web-node-1 --name web --port 80 --target-port 81
   - {run: why svc/web, out: 'listens\s+on\s+80'}
+
+- id: full-pod-range
+  source: The host-local IPAM plugin, as quoted in https://github.com/canonical/microk8s/issues/1147
+  world: single
+  steps:
+  - "on node-1 sh -c 'echo maxPods: 300 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'"
+  - kubectl create deployment web --image=nginx --replicas=260
+  - sleep 30
+  - {run: kubectl get pods --no-headers | grep -c Running, out: ^253$}
+  - run: kubectl get events | grep FailedCreatePodSandBox
+    out: 'no IP addresses available in range set: 10\.244\.0\.1-10\.244\.0\.254'

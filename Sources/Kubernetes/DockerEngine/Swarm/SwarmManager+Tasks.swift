@@ -21,7 +21,7 @@ extension SwarmManager {
 
   /// The host that owns the swarm's timers: its first remaining node. Empty once every node has
   /// left.
-  private static func timerHost(_ swarmIndex: Int, _ env: some DockerEnvironment) -> String {
+  static func timerHost(_ swarmIndex: Int, _ env: some DockerEnvironment) -> String {
     env.docker.swarms[swarmIndex].nodes.first { !$0.hasLeft }?.host ?? ""
   }
 

@@ -164,13 +164,15 @@ enum SwarmManager {
       effects += shared.map { DockerEffect.removeNetwork($0) }
       DockerDaemon.apply(effects, on: host, cause: cause, &env)
     }
+    let ownedTimers = timerHost(swarmIndex, env) == host
     // The other nodes only notice the missing heartbeats. The node stays listed until
     // `docker node rm`.
     env.docker.swarms[swarmIndex].nodes[nodeIndex].lastHeartbeat = .zero
     env.docker.swarms[swarmIndex].nodes[nodeIndex].leave()
     if !env.docker.swarms[swarmIndex].nodes.contains(where: { $0.isManager && !$0.hasLeft }) {
       env.docker.swarms.remove(at: swarmIndex)
-    } else {
+    } else if ownedTimers {
+      // The pending heartbeat was this node's, so the next node starts a new one.
       scheduleSwarmBeat(swarmIndex, cause: cause, &env)
     }
     DockerNetworking.publish(on: host, cause: cause, &env)

@@ -208,3 +208,13 @@
     - docker swarm init
     - {run: docker stack deploy -c stack.yaml s, err: "Ignoring unsupported options: restart", lacks: obsolete, notes: update_config\.order}
     - {run: sleep 20; docker stack services s, out: "2/2 +nginx:1.27"}
+
+- id: heartbeats-go-on-after-a-node-leaves
+  source: https://docs.docker.com/reference/cli/docker/swarm/leave/
+  world: docker
+  steps:
+  - docker swarm init
+  - for n in 1 2; do docker -H ssh://server-$n swarm join --token $(docker swarm join-token -q worker)
+    $(docker swarm join-token worker | grep -o '[0-9.]*:2377'); done
+  - docker -H ssh://server-1 swarm leave; sleep 30
+  - {run: "docker node ls --format '{{.Hostname}} {{.Status}}'", out: 'server-1 Down\nserver-2 Ready\nworkstation Ready'}

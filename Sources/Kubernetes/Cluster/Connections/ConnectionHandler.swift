@@ -15,7 +15,10 @@ struct PendingExchange: Sendable {
   let isName: Bool
 }
 
-/// Requests that reach containers' servers as frames, and the upstream requests that those servers make.
+/// Handles the requests that reach a container's server, such as nginx, as frames: packets in the
+/// simulated network (the fabric). `World.serve` calls it. A server cannot block, so when it needs
+/// an upstream response, this starts an exchange (one DNS lookup or connection), and later passes
+/// the same request to the server again with the answers so far.
 enum ConnectionHandler {
   /// The most upstream requests that a server may make before it responds.
   private static let maxUpstreamRequests: Int = 200
@@ -28,6 +31,7 @@ enum ConnectionHandler {
     _ incoming: ServiceRequest, at place: ProcessContext.Place, port: UInt16,
     answers: [UpstreamResponse], cause: EventID?, _ env: inout some ConnectionEnvironment
   ) {
+    // Terminate TLS. The handshake may need more bytes, or a reply of its own.
     let content: [UInt8]
     let handshakeBytes: [UInt8]
     var session: SecureSession?
@@ -45,6 +49,7 @@ enum ConnectionHandler {
       session = established
       handshakeBytes = pending
     }
+    // Ask the server. Behind docker-proxy, it sees the proxy's address instead of the client's.
     let proxy: String? = env.docker.proxyAddress(acceptedOn: incoming.request.host, for: place)
     let request = ServerRequest(
       connection: UInt64(incoming.socket.number) << 32 | UInt64(incoming.namespace.index),
@@ -134,6 +139,7 @@ enum ConnectionHandler {
     env.network?.exchanges[number] = nil
     env.endRequest(of: number)
     env.network?.fabric.reap(process.id)
+    // Report a note if the name now resolves to an address that nginx did not see at startup.
     if let address = process.stages.address,
       env.servers(at: exchange.place).contains(where: {
         $0.server.resolvedNames[process.stages.name]?.contains("\(address)") == false

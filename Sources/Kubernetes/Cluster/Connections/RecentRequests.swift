@@ -3,7 +3,9 @@ import Resources
 import Servers
 import Wire
 
-/// A client's request, and what the server and the network did with it.
+/// A client's request, and what the server and the network did with it. `why` explains a failed
+/// connection from this record. A tool is a network program, such as curl, that runs inside the
+/// packet-level network (`fabric`) and is identified by a number.
 package struct SentRequest: Sendable {
   /// The sender when it sent the request, since it may be gone when `why` runs.
   package let place: Place, pod: Object<Pod>?, container: DockerContainer?
@@ -15,6 +17,7 @@ package struct SentRequest: Sendable {
   package var program: String = ""
   /// Its command line, from the program on.
   package var arguments: [String] = []
+  /// How far the client got: the name, address and port, and the failure or HTTP status.
   package var stages = RequestStages()
   package var server: (place: Place, port: UInt16)?, decision: ProxyDecision?
   package var refusal: ServerRefusal?
@@ -79,6 +82,9 @@ struct RecentRequests: Sendable {
   }
 }
 
+// Keeps `requests` up to date: `beginRequest` when a tool starts, `noteServer` when a server gets
+// the request, and `endRequest` when the tool exits. A lineage identifies one connection's packets
+// across address translation, and so links the server's side to the client's.
 extension World {
   /// The latest request that meets a condition, even if it has not ended.
   package func lastRequest(where isWanted: (SentRequest) -> Bool) -> SentRequest? {
@@ -103,7 +109,8 @@ extension World {
   }
 
   package func dockerContainer(at place: Place) -> DockerContainer? {
-    guard case .container(let host, "", let id) = place else { return nil }
+    // A Docker container's place has no pod, and its name is the container ID.
+    guard case .container(node: let host, pod: "", name: let id) = place else { return nil }
     return docker.engine(on: host)?.containers.first { $0.id == id }
   }
 
@@ -114,6 +121,8 @@ extension World {
       event: journal.count, process: process, revision: api.store.revision)
   }
 
+  /// Starts the record of a tool's request.
+  /// - Parameter incoming: the request being served, if a server sends this one upstream.
   mutating func beginRequest(
     of tool: Int, from place: Place, by process: Int?, for incoming: ServiceRequest?
   ) {
@@ -124,6 +133,7 @@ extension World {
     }
     sent.tool = tool
     sent.client = served.flatMap(sender).flatMap { requests.running[$0].tool }
+    // An upstream request is worth recording only if its client's request is recorded.
     if incoming == nil || sent.client != nil { requests.running.append(sent) }
   }
 
@@ -155,6 +165,7 @@ extension World {
       requests.routeQuery = RouteQuery(
         event: sent.event, place: sent.place, destination: destination)
     }
+    // An upstream request becomes part of its client's record. Any other is kept on its own.
     if let index = requests.running.lastIndex(where: { $0.tool == sent.client }) {
       requests.running[index].upstream = [sent]
     } else if sent.client == nil, !sent.stages.name.isEmpty {

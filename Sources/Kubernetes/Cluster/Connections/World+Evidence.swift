@@ -1,6 +1,7 @@
 import Resources
 
-// Builds `Evidence` for `why`: commands that look inside a container, in a pod or in Docker.
+// Builds `Evidence` for `why`: a command that the learner can run to confirm a cause, with the
+// excerpt to look for in its output. These commands look inside a container, in a pod or in Docker.
 extension World {
   /// A command that runs `line` in a container. Empty unless the container runs and has the usual
   /// tools.
@@ -31,6 +32,7 @@ extension World {
   package func listenerEvidence(at place: Place, lacking port: UInt16? = nil) -> [Evidence] {
     guard runtimeContainer(at: place)?.isRunning == true, let logs = logEvidence(at: place).first
     else { return [] }
+    // A `ContainerAccount` holds the facts about a container, and chooses the command.
     var account: ContainerAccount = account(
       at: place, title: .none, inspect: "", logs: logs.command)
     account.age = 0
@@ -38,6 +40,7 @@ extension World {
     if let shown = open.first(where: { $0 == port }) ?? open.first {
       return account.listening(on: shown)
     }
+    // Nothing listens: suggest the same kind of command, with an excerpt that must be absent.
     account.log = []
     return port.map { account.listening(on: $0).map { $0.lacking($0.excerpt) } } ?? []
   }
@@ -54,6 +57,7 @@ extension World {
     return places.first { !servers(at: $0).isEmpty } ?? places.first ?? .host(pod.spec.nodeName)
   }
 
+  /// kubectl's arguments for a container: the pod's name, with `-c NAME` if it has several.
   private static func operand(_ view: ContainerView) -> String {
     view.pod.name
       + (view.pod.spec.containers.count + view.pod.spec.initContainers.count > 1

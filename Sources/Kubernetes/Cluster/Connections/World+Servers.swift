@@ -7,11 +7,15 @@ import TLS
 import Tree
 import Wire
 
-// Routes connections to the servers that answer them.
+// Routes connections to the servers that answer them. A server is a built-in program, such as nginx.
+// Requests arrive either from the packet-level network (`serve`), or as direct calls that skip the
+// packets (`answer`, `roundTrip`). An upstream request is one that a server makes, as a proxy does.
 extension World: ConnectionEnvironment {
   /// Passes a request that has arrived on the packet-level network to whatever listens on its port.
+  /// - Parameter answers: the responses to the upstream requests made so far for this request.
   mutating func serve(_ incoming: ServiceRequest, answers: [UpstreamResponse] = [], cause: EventID?)
   {
+    // First try the listeners outside containers. Each `serve…` returns true if it took the request.
     if let listener = apiListener(for: incoming) {
       return serve(incoming, by: listener, cause: cause)
     }
@@ -20,6 +24,7 @@ extension World: ConnectionEnvironment {
     if let page = proxyPage(for: incoming) {
       return reply(page.bytes(), to: incoming, closes: true, cause: cause)
     }
+    // Otherwise a server in a named network namespace or in a container answers.
     guard let (place, port) = namespaceServer(for: incoming) ?? target(of: incoming) else { return }
     noteServer(of: incoming, at: place, port: port, nil)
     if ConnectionHandler.refusesPublished(incoming, at: place, port, self) {
@@ -28,6 +33,7 @@ extension World: ConnectionEnvironment {
     if let listener = serverListener(at: place, port) {
       return serve(incoming, by: listener, cause: cause)
     }
+    // A suspended server gets the request when it continues.
     if runtime.servers[place]?.contains(where: \.isFrozen) == true {
       return faults.keep(incoming, for: place)
     }
@@ -43,6 +49,7 @@ extension World: ConnectionEnvironment {
     ConnectionHandler.finishExchange(number, cause: cause, &self)
   }
 
+  /// Terminates TLS for a request, if it uses TLS. `greet` answers the ClientHello.
   mutating func open(
     _ incoming: ServiceRequest, greet: (inout World, ClientHello) -> TLSHandshakeReply
   ) -> TLSTermination.Opened {
@@ -108,6 +115,7 @@ extension World: ConnectionEnvironment {
       let place = spec.place
       if servers(at: place).contains(where: { $0.serves(port) }) { return (place, port) }
     }
+    // `host` names a network namespace: a node's by its name, or a pod's as `NAMESPACE/NAME`.
     var node = host
     if let slash = host.firstIndex(of: "/") {
       let key = ObjectKey(String(host[..<slash]), String(host[host.index(after: slash)...]))
@@ -115,6 +123,7 @@ extension World: ConnectionEnvironment {
     }
     for pod in network?.wired[node] ?? []
     where pod.name == host || node == host && pod.usesHostNetwork {
+      // A server on the exact port wins over one that accepts any port.
       if let server = pod.servers.first(where: { $0.port == port })
         ?? pod.servers.first(where: {
           $0.port == SocketService.anyPort && !$0.reservedPorts.contains(port)

@@ -2,7 +2,10 @@ import Messages
 import Resources
 import Store
 
-// Why a Service leads to no server: its selector, its endpoints, and what listens behind its ports.
+// Tells `why` the reason that a Service leads to no server: its selector, its endpoints, or what
+// listens behind its ports. A `Reason` has a subject, the rule that is broken, and `evidence`:
+// commands that confirm it. `blocked(by:)` names the subjects to examine next, and the severity
+// `.remark` marks something that may be intended.
 extension World {
   /// Explains why a Service's port leads to no server; nil if it works. `port` is nil for a
   /// headless Service without ports, and `hasFailed` is true after a failed request.
@@ -42,6 +45,7 @@ extension World {
     let title: String = service.title
     let namespace: String = service.namespace
     let kinds: [Int] = [Catalog.deployments, Catalog.statefulSets, Catalog.daemonSets]
+    // If a workload's pod template matches, the selector is right and the workload lacks pods.
     for owner in kinds.flatMap({ api.store.tables[$0].sorted(namespace: namespace) }) {
       let labels = owner.tree[path: ["spec", "template", "metadata", "labels"]]
       if service.spec.selector.contains(where: { labels?[$0.key]?.string != $0.value }) { continue }
@@ -79,6 +83,7 @@ extension World {
           Evidence("kubectl get pods -A -l \(selector)", shows: pod.name),
         ])
     }
+    // Report the pod with the nearest labels, from the first of these groups that has any pods.
     let groups = [related, local.filter { !listeningPorts(of: $0).isEmpty }, local]
     let near = Mismatch.labels(selector, among: groups.first { !$0.isEmpty }?.suffix(200) ?? [])
     let found = near.map { $0.mismatch.found ?? $0.record.metadata.labels.selectorText } ?? ""
@@ -109,6 +114,8 @@ extension World {
     func serves(_ pod: Object<Pod>) -> Bool {
       servers(of: pod).contains { $0.accepts(number(pod), at: pod.status.podIP) }
     }
+    // Explain one pod, preferably a failing one. If a pod with another image does serve the port,
+    // the selector is too broad.
     let pod: Object<Pod> = endpoints.first { !serves($0) } ?? endpoints.first ?? pods[0]
     if let other = endpoints.first(where: { program($0) != program(pod) && serves($0) }) {
       return Reason(
@@ -134,6 +141,7 @@ extension World {
     let isSecondary: Bool = known.contains(number(pod)) && known.contains { open.contains($0) }
     let names: String = declared.map(\.name).filter { !$0.isEmpty }.brief
     let ports: String = open.map(String.init).brief
+    // By default, blame the Service's targetPort. `podRule` is set if the pod is at fault instead.
     var problem = Text("listens on \(ports)", "监听的是 \(ports)")
     var podRule: Reason.Rule?
     var fix = Text(
@@ -146,6 +154,7 @@ extension World {
       podRule = .invalid(.address("127.0.0.1"))
       fix = Text("Bind the server to 0.0.0.0", "把服务绑定到 0.0.0.0")
     } else if serves(pod) || !hasFailed && (isSecondary || open.isEmpty && !sleeps) {
+      // The port works, or it may have a listener that is not simulated and no request has failed.
       return nil
     } else if open.isEmpty {
       problem = Text("runs no server", "没有运行服务程序")

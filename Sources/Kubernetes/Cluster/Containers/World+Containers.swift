@@ -5,6 +5,9 @@ import Simulation
 import Tree
 
 // Looks up a container's properties, from its kubelet for a pod or from the runtime for Docker.
+// A place is where a program runs: the workstation, another machine or a container. A standalone
+// container is Docker's, and its place has an empty `pod`. A placeholder stands in for an image
+// that is not simulated.
 extension World: VolumeEnvironment {
   package func container(at place: ProcessContext.Place) -> ContainerView? {
     ContainerView(at: place, kubelets, registry)

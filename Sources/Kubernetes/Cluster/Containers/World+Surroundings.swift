@@ -5,7 +5,8 @@ import Simulation
 import Store
 
 // Adds context from the rest of the world to a `ContainerAccount`, the facts from which `why`
-// explains a container: its volumes, related containers and last request.
+// explains a container: its volumes, related containers and last request. `World.account` calls it.
+// Costly facts are closures, which run only if an explanation needs them.
 extension World {
   func addSurroundings(to account: inout ContainerAccount) {
     let place: Place = account.place
@@ -44,6 +45,7 @@ extension World {
   /// the same workload, and up to eight replicas.
   private func relatives(of view: ContainerView, at place: Place) -> [RelatedContainer] {
     let name: String = view.spec.name
+    // A name that a Deployment's pods share across rollouts. A StatefulSet's pods each stand alone.
     func workload(_ pod: Object<Pod>) -> String {
       guard let owner = pod.metadata.controller, owner.kind != "StatefulSet" else {
         return pod.name
@@ -64,8 +66,9 @@ extension World {
     var found: [RelatedContainer] = view.worker.allContainers.filter { $0.name != name }.map {
       live(view.pod, $0.name, .samePod)
     }
+    // `lostFiles` keeps the files of ended containers. Their pods may be only in the store's history.
     for lost in runtime.lostFiles.reversed() {
-      guard case .container(_, let uid, name) = lost.place else { continue }
+      guard case .container(node: _, pod: let uid, name: name) = lost.place else { continue }
       let past: (any Record)? =
         uid == view.pod.uid
         ? view.pod
@@ -136,7 +139,9 @@ extension World {
       host: sent.stages.name, isLookup: sent.stages.failure == .unknownName,
       isRepaired: isRepaired(sent, since: time))
     let end: Instant = runtimeContainer(at: place)?.isRunning == true ? now : lastOutput?.at ?? now
-    // A request that is still in progress comes after the output of the previous attempt.
+    // The log is taken to be about this request if the request is under three minutes old, and
+    // began less than a minute after the last output. (A request that is still in progress comes
+    // after the output of the previous attempt.)
     account.logsNetworkError =
       isError && end - time < .seconds(180)
       && lastOutput.map { time - $0.at < .seconds(60) } == true
@@ -170,6 +175,7 @@ extension ContainerSpec {
         let path: String = FilePath.absolute(mount.folder, in: "/")
         return ContainerVolume(mount.point, path, .host(path: path))
       }
+      // Docker names an anonymous volume with 64 hexadecimal digits.
       let isAnonymous: Bool = parts[4].count == 64
       return ContainerVolume(
         mount.point, isAnonymous ? "anonymous volume" : "volume \(parts[4])",

@@ -3,6 +3,7 @@ import Store
 import TLS
 
 // Routes the API server's timers, and the requests that wait for the store or for a hung API server.
+// `storeAccess` holds those requests, each under a number that its `giveUp` timer carries.
 extension World {
   /// True when the API server reaches a store that can write.
   package var hasStore: Bool { storeAccess.canWrite(to: etcd) }
@@ -82,6 +83,7 @@ extension World {
 
   /// Takes over the identity Leases for a newly started API server, and schedules their renewal.
   mutating func identifyServer(cause: EventID?) {
+    // The offset is arbitrary. It keeps this generator apart from others that the time seeds.
     var random = api.random.derived(UInt64(bitPattern: now.microseconds) &+ 77)
     for host in serverHosts { renewServerLease(of: host, holder: random.uuid(), cause: cause) }
     awaitServerRenewal(cause: cause)

@@ -6,18 +6,22 @@ import Servers
 import Simulation
 import TLS
 
-// Routes requests to the simulated internet.
+// Answers HTTP and HTTPS requests to the simulated internet, for `World.serve`. `OutsideHosts` lists
+// the built-in hosts, and `pages` holds this world's additional web pages. All of those hosts live
+// on the LAN's router in the `fabric`, which is the packet-level network.
 extension World {
   /// The hosts that exist only in this world's `pages`.
   var ownHosts: [String] { pages.hosts.filter { OutsideHosts.address(of: $0) == nil } }
 
   /// Responds to a request to an internet host; false if the request is for something else.
   mutating func serveInternet(_ incoming: ServiceRequest, cause: EventID?) -> Bool {
+    // `request.host` is the machine that received the packets, not the HTTP Host header.
     guard let host = OutsideHosts.name(of: incoming.request.local), let fabric = network?.fabric,
       fabric.machine(named: incoming.request.host) == fabric.router
     else { return false }
     let isSecure: Bool = incoming.request.localPort == 443
     let ownHosts: [String] = ownHosts
+    // Only port 443 answers a TLS handshake with a certificate.
     let opened: TLSTermination.Opened = open(incoming) { _, _ in
       isSecure ? PublicAuthority.identity(adding: ownHosts).map { .identity($0) } ?? .open : .open
     }
@@ -28,6 +32,7 @@ extension World {
     case .request(let content, var session, let handshakeBytes):
       let reading: HTTPRequest.Reading = HTTPRequest.read(content)
       if reading == .incomplete { break }
+      // A malformed request gets a 400, and so does plain HTTP on the HTTPS port.
       var bytes: [UInt8] = HTTPResponse(400).bytes()
       if case .request(let request, _) = reading, isSecure == (session != nil) {
         switch InternetSite.reply(to: request, defaultHost: host, isSecure: isSecure, own: pages) {
@@ -51,7 +56,8 @@ extension World {
     return true
   }
 
-  /// Connects a network lab to the internet, when one of its commands names an internet host.
+  /// Connects a network lab (a world with machines but no cluster) to the internet, when one of its
+  /// commands names an internet host.
   mutating func connectLaboratory(
     for arguments: [String], at place: ProcessContext.Place, cause: EventID?
   ) {
@@ -87,6 +93,7 @@ extension World {
       return (nil, 0)
     }
     var copy: World = self
+    // Drop the programs' precomputed results, and every event but packets and servers' replies.
     copy.discardForecast()
     copy.queue.cancel { signal in
       switch signal.body {
@@ -94,6 +101,7 @@ extension World {
       default: true
       }
     }
+    // Detach running network tools from their processes, so that no program resumes in the copy.
     copy.network?.owners = [:]
     let arguments: [String] = [ConnectionFailure.tool.name, host, "\(port)"]
     guard let namespace = copy.prepareNetwork(for: arguments, at: place, cause: nil) else {
@@ -119,7 +127,9 @@ extension World {
   private func hasDefaultNetwork(_ place: ProcessContext.Place) -> Bool {
     if case .container = place { return false }
     let name: String = place.machineName
-    return network == nil && !name.contains("/")
+    let isPod: Bool = name.contains("/")
+    // `network` is nil until something first needs packets.
+    return network == nil && !isPod
       && ["/etc/hosts", "/etc/resolv.conf"].allSatisfy { files[DiskName.machine(name), $0] == nil }
   }
 }

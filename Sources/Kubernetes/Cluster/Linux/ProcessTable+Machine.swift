@@ -1,7 +1,9 @@
 import Simulation
 import Tree
 
-// All processes of a machine: its services, the containers of its pods and of Docker, and the commands typed there.
+// All processes of a machine: its services, the containers of its pods and of Docker, and the
+// commands typed there. `numbers.take` reserves an unused PID, either from a given number on or
+// derived from a seed text. An entry's `target` says what a signal to that PID reaches.
 extension ProcessTable {
   static func machineTable(_ name: String, _ env: some ProcessTableSource) -> [ProcessEntry] {
     var entries = [
@@ -70,6 +72,7 @@ extension ProcessTable {
         number: numbers.take(for: worker.uid), parent: shim.number, user: 65535, command: "/pause",
         startedAt: since, memory: 1 << 19, target: target, isolation: sandboxIsolation(of: worker)),
     ]
+    // Static pods start first, so they get low PIDs, except in replays of older transcripts.
     let isEarly: Bool =
       env.switches.hasShortStaticPIDs && env.kubelets[node]?.statics[worker.uid] != nil
     for container in worker.allContainers where container.hasProcesses {

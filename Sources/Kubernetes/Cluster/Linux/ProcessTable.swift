@@ -2,7 +2,10 @@ import Servers
 import Simulation
 import Tree
 
-/// Builds the process table of a place on demand, for `ps`, `top`, `kill` and `/proc`.
+/// Builds the process table of a place (a machine or a container) on demand, for `ps`, `top`, `kill`
+/// and `/proc`. The simulator's own process, identified by `pid`, is a whole command line, and gets
+/// one row for each nested command (`level`). A server is a built-in program such as nginx, and gets
+/// rows for its master and workers. `number` is the PID that the learner sees.
 enum ProcessTable {
   /// The processes that are visible at a place.
   static func entries(
@@ -105,6 +108,7 @@ enum ProcessTable {
     }
     let isHung = env.faults.isHung(env.component(ofContainer: place))
     for (index, server) in env.servers(at: place).enumerated() {
+      // The master's PID, parent and start time depend on how the server was started.
       var master = 0
       var parent = 0
       var since = container.startedAt ?? env.now

@@ -3,7 +3,9 @@ import Machines
 import Resources
 import Wire
 
-// The DNS configuration and resolver files of machines and containers.
+// The DNS configuration and resolver files of machines and containers. Hosted DNS resolves Service
+// names without CoreDNS pods. A laboratory is a world with machines but no cluster, and
+// `controlPlane` is nil when the control plane runs on no node.
 extension World {
   /// True for a cluster that was set up without a name server.
   package var lacksClusterDNS: Bool { lacksCoreDNS && !hasHostedDNS }
@@ -43,6 +45,7 @@ extension World {
   /// Maps the place of `on POD` to the pod's first container, which has the pod's network. Returns
   /// other places unchanged, and nil if the pod is gone.
   package func containerPlace(for place: Place) -> Place? {
+    // The tutor command `on POD COMMAND` runs at `.host("NAMESPACE/POD")`.
     guard case .host(let name) = place, let slash = name.firstIndex(of: "/") else { return place }
     let key = ObjectKey(String(name[..<slash]), String(name[name.index(after: slash)...]))
     guard let pod = pod(key), let first = pod.spec.containers.first else { return nil }

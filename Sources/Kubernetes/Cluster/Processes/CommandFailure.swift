@@ -18,6 +18,8 @@ package struct DirectoryListing: Sendable {
   package let path: String
 }
 
+// The shell's commands record here what failed inside a container, such as a missing file, so that
+// `why` can name the cause of an exit code. `operands` holds the current command's arguments.
 extension System {
   package mutating func recordListing(of path: String) {
     if case .container = context.place {
@@ -36,6 +38,7 @@ extension System {
   /// try to read optional files.
   mutating func recordRead(of path: String, _ problem: FileProblem) {
     if context.place == .workstation { return }
+    // Keep an earlier failed write, which may be why the file cannot be read.
     if case .write? = failure?.call { return }
     let isNamed: Bool = operands.prefix(32).contains {
       $0.utf8.count < 256 && (absolute($0) == path || $0.hasSuffix("=" + path))

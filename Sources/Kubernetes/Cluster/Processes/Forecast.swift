@@ -18,7 +18,11 @@ struct ResumePoint: Equatable, Sendable {
   }
 }
 
-/// The results of a program's next runs, computed by a `Lookahead`. Any input from outside the world invalidates them.
+/// The results of a program's next runs, computed ahead of time by a `Lookahead`.
+///
+/// Resuming a program normally replays it from the start, which is slow after many waits. A long
+/// program therefore runs ahead once, in a private copy of the world. The real world then applies
+/// these results as it reaches the same states. Any input from outside the world invalidates them.
 struct Forecast: Sendable {
   let pid: Int
   private var results = PagedArray<Shared<(point: ResumePoint, result: RunResult)>>()
@@ -51,7 +55,9 @@ enum Speculation: Sendable {
   /// This is a program's private copy. It records in `due` where that program resumes, instead of
   /// running it.
   indirect case awaiting(pid: Int, due: ResumePoint?, isTransparent: Bool)
-  /// The private copy of a transparent lookahead, which ends because another long program has resumed in it.
+  /// The private copy of a transparent lookahead, which ends because another long program has
+  /// resumed in it. A transparent lookahead, as for a container's program, charges the same work as
+  /// replays would.
   case preempted
 }
 
@@ -69,11 +75,13 @@ extension World {
     var looksAhead = false
     switch speculation {
     case .awaiting(pid, let due, let isTransparent):
+      // This is the program's own copy: record the first point at which it would resume.
       speculation = .awaiting(
         pid: pid, due: due ?? ResumePoint(self, cause: cause), isTransparent: isTransparent)
       return nil
     case .awaiting(_, _, isTransparent: true):
-      // A long container program would be replayed both here and in the real world.
+      // Another program resumes in the copy. If it is long too, it would be replayed both here and
+      // in the real world. `isLogged` is true for a container's main program and its jobs.
       let competes =
         isLogged(processes[pid])
         ? processes[pid].resumeCount >= Lookahead.containerThreshold

@@ -18,6 +18,7 @@ extension System {
   /// Tells the user that a command exits where the real one would keep following its output. The
   /// message ignores redirections.
   package mutating func stopFollowing(saying notice: Text = Foreground.notice) {
+    // Under `timeout`, the real command would not run forever either.
     guard deadline == nil else { return }
     if world.process(pid)?.role == .typed {
       return write(notice[context.language], to: .screen(.error))
@@ -37,10 +38,13 @@ extension System {
   }
 }
 
+// Tells the console what a foreground command waits for, so that it can decide when to return to the
+// prompt. `tape.pending` is the call that a process waits for. An attached client, such as
+// `kubectl run -it`, relays the input and output of a container's main process (`other`).
 extension World {
   /// The ID of the container shell whose next prompt an attached client waits for.
   package func attachedShell(of pid: Int) -> Int? {
-    guard case .attach(let other, _, true)? = processes[pid].tape.pending,
+    guard case .attach(let other, seen: _, forInput: true)? = processes[pid].tape.pending,
       processes[other].isInteractiveShell
     else { return nil }
     return other

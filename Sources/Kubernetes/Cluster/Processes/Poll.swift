@@ -3,7 +3,9 @@ import Resources
 import Simulation
 import Tree
 
-/// A shell loop that polls for a condition, with the counters that measure its work.
+/// A shell loop that polls for a condition, such as `until curl web; do sleep 1; done`, with the
+/// counters that measure its work. The console ends a line whose loop exceeds the limit. Work is
+/// counted in events and in program steps (effort), never in real time, so that it is deterministic.
 package struct Poll: Sendable {
   /// The work after which a loop counts as a long wait, in events.
   fileprivate static let limit: Int = 30_000
@@ -51,11 +53,12 @@ extension World {
   /// that it waits for.
   package func poller(for pid: Int) -> Int? {
     let worker: Int = awaitedProcess(of: pid)
+    // The switch is off when a transcript from an earlier release is replayed.
     guard processes[worker].context.switches.limitsPolling else { return nil }
     if processes[worker].poll != nil { return worker }
     let other: Int? =
       switch processes[worker].tape.pending {
-      case .attach(let other, _, _)?: other
+      case .attach(let attached, seen: _, forInput: _)?: attached
       case .docker(.wait(let id), let host)?:
         runtime.mainProcesses[.container(node: host, pod: "", name: id)]
       default: nil
@@ -70,6 +73,7 @@ extension World {
   package func isOverPollingLimit(
     _ pid: Int, events: Int, steps: Int, reports: (loop: Instant, count: Int)?
   ) -> Bool {
+    // A cheap upper bound comes first: it assumes that every event resumed the loop.
     guard events * (1 + Poll.eventsPerWait) + steps / Poll.stepsPerEvent > Poll.limit,
       let pid = poller(for: pid),
       let poll = processes[pid].poll?.wrappedValue, processes[pid].deadline == nil

@@ -1,6 +1,9 @@
 import Simulation
 
-/// Typed input for processes, and processes that are attached to the output of a container's main process.
+/// Delivers typed input to processes, and a container's output to the processes that are attached to
+/// it, as in `kubectl attach`. `env` is the `World`, and each entry of `env.attachments` pairs such a
+/// client (`pid`) with a container's main process (`other`). `tape.pending` is the call that a
+/// process waits for, and `tape.resolve` completes it.
 enum ProcessAttachments {
   /// Delivers a line of input, or end of input for nil. Returns false if the process is not
   /// reading.
@@ -25,7 +28,7 @@ enum ProcessAttachments {
     switch env.processes[pid].tape.pending {
     case .nextEvent?, .fileChange?: true
     case .store(let query)?: query.isWatch
-    case .attach(let other, _, _)?: !env.processes[other].isInteractiveShell
+    case .attach(let other, seen: _, forInput: _)?: !env.processes[other].isInteractiveShell
     // A container's server runs until it is stopped.
     case .docker(.wait(let id), let host)?:
       !env.servers(at: .container(node: host, pod: "", name: id)).isEmpty

@@ -1,7 +1,10 @@
 import Simulation
 import Store
 
-/// Process exits and signal delivery.
+/// Process exits and signal delivery; `env` is the `World`. A process is a whole command line, and
+/// its `pid` is its index in `env.processes`. Its role says why it runs: `.container` is a
+/// container's main process. `tape.pending` is the call that it waits for, and an attachment is
+/// another process that follows its output, as `kubectl attach` does.
 enum ProcessLifecycle {
   /// Records a process's exit, releases its resources, and notifies its waiters and its container's
   /// owner.
@@ -119,6 +122,7 @@ enum ProcessLifecycle {
       env.send(name, toServer: index, at: place, cause: cause)
       return true
     }
+    // A shell with a TERM trap runs the trap later. Only `wait` is interrupted for it.
     if process.isTrapping, name == "TERM" {
       env.processes[pid].signals.append(name)
       if case .end? = process.tape.pending {

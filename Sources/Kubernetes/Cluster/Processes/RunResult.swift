@@ -2,20 +2,25 @@ import Files
 import Messages
 import Simulation
 
-/// The effects of a program from the time it resumes until it waits or exits.
+/// The effects of a program from the time it resumes until it waits or exits. `World.apply` copies
+/// them into the world. Effort is work counted in steps, and `Halt.spent` means that it ran out.
 struct RunResult: Sendable {
   let tape: Tape<Syscall, SyscallResult>.Delta
+  /// New output, in order.
   let pieces: [(stream: Process.Stream, text: String)]
   let limitations: [Limitation]
   let notes: [any ClientNote]
   let writes: [FileChange]
   let writtenPlaces: [ProcessContext.Place]
+  /// How much output and how many writes have been applied, so that a replay does not repeat them.
   let progress: Process.Progress
   let signalsTaken: Int
   /// Nil when the run made no checkpoint.
   let checkpoint: (any ProgramState)?
+  /// True if a loop has saved its state, which makes the next replay cheap.
   let hasShortTape: Bool
   let parsedInputs: ParsedInputs?
+  /// True if the shell has a trap for SIGTERM.
   let isTrapping: Bool
   let isInteractiveShell: Bool
   let place: ProcessContext.Place
@@ -27,8 +32,10 @@ struct RunResult: Sendable {
   var chargedEffort: Int
   let deadline: Instant?
   let failure: CommandFailure?
+  /// A failure that no `if`, `&&` or `||` tested.
   let untestedFailure: CommandFailure?
   let listing: DirectoryListing?
+  /// Nil if the program is suspended. After a success, `reasons` keeps only the remarks.
   let exit: (status: Int32, session: ShellSession, reasons: [Reason])?
 
   /// Takes the effects that have accumulated since the previous result.

@@ -1,5 +1,8 @@
 import Simulation
 
+// Time limits and interruptions. A program sets `deadline`, and the world arms a timer when the
+// program suspends. When the timer fires, the pending call completes as interrupted, which sets
+// `isOverdue` and unwinds the command. `lostPlace` is a container that ended with the process inside.
 extension System {
   /// Runs `work` with a time limit, as timeout(1) does. Returns false if the time ran out.
   package mutating func limit(

@@ -34,6 +34,8 @@ extension System {
   /// Enters a loop, and skips to its last saved iteration. Returns nil if the loop cannot save its
   /// state, as when a replay must reproduce all of its output.
   package mutating func enterNestedLoop() -> NestedLoop? {
+    // Captured output, and the output of a part that a replay skips, cannot be restored. The switch
+    // is off when a transcript from an earlier release is replayed.
     guard captured.isEmpty, printedInPart == nil, context.switches.savesIterations else {
       return nil
     }
@@ -55,6 +57,7 @@ extension System {
   /// the loop changes.
   package mutating func save(_ state: @autoclosure () -> any Sendable, in nested: inout NestedLoop?)
   {
+    // An iteration that made no calls leaves nothing on the tape to replace.
     guard let loop = nested, tape.position > loop.iterationStart, captured.isEmpty,
       (try? checkEffort()) != nil
     else { return }

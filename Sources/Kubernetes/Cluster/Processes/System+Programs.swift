@@ -1,6 +1,9 @@
 import Resources
 import Simulation
 
+// Calls with which a program runs other programs, waits for them and signals them. `perform`
+// suspends the program until the world answers. `tape.perform(at:)` does not: it reads the world
+// once and records the value, so that replays see the same one.
 extension System {
   /// How long a client such as kubectl takes to start and send its first request.
   private static let startUpTime = Milliseconds(100)
@@ -8,6 +11,7 @@ extension System {
   /// Lets the cluster react to the line's earlier commands while a client starts. The delay is
   /// skipped if no event is due during it.
   package mutating func startClient() throws(Halt) {
+    // The switch is off when a transcript from an earlier release is replayed.
     guard context.switches.hasRealisticDelays else { return }
     let isDue: Bool =
       hasWaited && world.queue.nextInstant.map { $0 <= world.now + Self.startUpTime } ?? false
@@ -34,6 +38,7 @@ extension System {
         return try interpreter.run(line, &system)
       }
     } catch {
+      // `within` throws this when the container ends. The caller survives, and gets the exit code.
       guard case .exit(137, "") = error else { throw error }
       return 137
     }
@@ -63,7 +68,7 @@ extension System {
     self.place = place
     let outer = (
       outputSink: outputSink, errorSink: errorSink, depth: depth,
-      conversations: interactiveShellDepth,
+      shellDepth: interactiveShellDepth,
       captures: captured.count
     )
     let savedTraps = outerTraps
@@ -88,12 +93,13 @@ extension System {
       guard case .exit = error else { throw error }
       self.place = outerContext.place
       running = outerRunning
+      // `lostPlace` is a container that has ended. Only the outermost entry into it cleans up.
       guard lostPlace == place, outerContext.place != place else { throw error }
       // A killed program cannot clean up, so restore its redirections here.
       while captured.count > outer.captures { _ = endCapture() }
       outputSink = outer.outputSink
       errorSink = outer.errorSink
-      interactiveShellDepth = outer.conversations
+      interactiveShellDepth = outer.shellDepth
       lostPlace = nil
       throw .killed
     }

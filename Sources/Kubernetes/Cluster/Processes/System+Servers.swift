@@ -2,12 +2,16 @@ import Files
 import Servers
 import Simulation
 
+// Lets the shell start a server, which is a built-in program such as nginx, and ask what the current
+// container's image provides. A placeholder stands in for an image that is not simulated, and a
+// stock script is the entrypoint script that comes with an image.
 extension System {
   /// Runs a server until it exits or daemonizes, and returns the exit code.
   package mutating func serve(_ words: [String]) throws(Halt) -> Int32 {
     let isRedirected: Bool = [outputSink, errorSink].contains {
       if case .screen = $0 { false } else { true }
     }
+    // Under `ip netns exec`, the server listens in that named network namespace.
     let namespace: Place? = context.network?.machineOfNamespace == nil ? nil : context.network
     guard
       case .ended(let status, let output, let error, let call) = try perform(
@@ -45,6 +49,7 @@ extension System {
       return text == nil || text == ImageFiles.stockScript
     }
     if Servers.isInterpreter(name) { return interpreter(name).isFromDistribution }
+    // Otherwise it must have been installed from a package, in a container.
     guard machineName == nil,
       let path = ServerPackage(FilePath.split(name).name, on: imageBase)?.programs.first,
       Servers.find(name) != nil,
@@ -107,6 +112,7 @@ extension World {
     runtime.servers[place] = servers(at: place) + [server]
     guard admit(server, at: place, cause: cause) else { return }
     wireServers(at: place, cause: cause)
+    // A server without a process has daemonized, so its command returns.
     if server.process == nil {
       return resolve(pid, .ended(start.status, output: output, error: error), cause: cause)
     }

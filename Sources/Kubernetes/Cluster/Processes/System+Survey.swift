@@ -15,7 +15,10 @@ package struct DiskSurvey: Sendable {
   package init() {}
 }
 
-// Listings and metadata that include the real disk, for commands such as ls, find and rm.
+// Listings and metadata that include the real disk, for commands such as ls, find and rm. The
+// simulated workstation is an overlay on the learner's real files: what the simulation wrote or
+// removed (`simulatedFile`) wins. Each read of the real disk suspends the program until the driver
+// answers, so a command first collects what it needs in a `DiskSurvey`.
 extension System {
   /// Looks up paths on the real disk, and lists the folders among them to `depth` levels.
   package mutating func survey(
@@ -105,6 +108,7 @@ extension System {
     make(.set(FileLocation(disk: DiskName.workstation, path: path), .hidden))
   }
 
+  /// Asks the driver about several paths at once. Returns each one's rows, or "" if it has none.
   private mutating func responses(_ paths: [String], glob: String, search: String) throws(Halt)
     -> [String]
   {

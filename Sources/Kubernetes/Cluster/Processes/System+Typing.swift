@@ -1,5 +1,8 @@
 import Simulation
 
+// Calls for interactive programs and for clients such as `kubectl exec` and `docker attach`.
+// `perform` suspends the program until the world answers. `tape.perform(at:)` does not: it reads the
+// world once and records the value, so that replays see the same one.
 extension System {
   /// Shows a prompt and reads a typed line. Returns nil at the end of input, or if the program is
   /// not interactive.
@@ -76,7 +79,8 @@ extension System {
       "Internal error occurred: error executing command in container: failed to exec in container: failed to start exec \"\(identity.hexadecimal(words: 4))\": OCI runtime exec failed: exec failed: unable to start container process: \(problem): unknown"
   }
 
-  /// True when a program that small images lack is available here: it came with the image, or was installed.
+  /// True when a program that small images lack is available here: it came with the image, or was
+  /// installed. Always true outside a container.
   package mutating func hasPackaged(_ program: String) -> Bool {
     guard !SystemPackage.isEverywhere(program),
       let image = container(at: context.place)?.image, !image.includesProgram(program)

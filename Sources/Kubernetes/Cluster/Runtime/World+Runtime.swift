@@ -5,7 +5,10 @@ import Simulation
 import Store
 import Tree
 
-// Routes requests to the container runtime, and its reports to the rest of the world.
+// Routes requests to the container runtime, and its reports to the rest of the world. Most methods
+// forward to `ServerRunner`, `ContainerLifecycle` or `ContainerLogging`, which use the world as their
+// environment. A server is a built-in program, such as nginx. A place identifies a container or a
+// machine, and a standalone container is one of Docker's.
 extension World: LifecycleEnvironment, ServerEnvironment {
   package func servers(at place: ProcessContext.Place) -> [RunningServer] {
     runtime.servers(at: place, kubelets)
@@ -143,6 +146,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
       if beginController(at: place, cause: cause) { startServer(at: place, cause: cause) }
     case .terminateServer(let place, let grace):
       guard case .container(let node, let pod, let name) = place else { return }
+      // A server that handles SIGTERM exits after 0.1 s. Any other is killed after the grace period.
       let exits: Bool = ServerRunner.terminate(at: place, &self)
       schedule(
         .wake(
@@ -194,6 +198,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
     afterMicroseconds delay: Int64 = 0, cause: EventID?
   ) {
     guard case .container(let machine, let pod, let name) = place else { return }
+    // Only Docker's containers have no pod.
     guard pod.isEmpty else {
       var exit = ContainerExit(status)
       exit.isOutOfMemory = isOutOfMemory
@@ -230,6 +235,7 @@ extension World: LifecycleEnvironment, ServerEnvironment {
   private mutating func createContainer(at place: ProcessContext.Place, cause: EventID) {
     guard let view = container(at: place) else { return }
     var notes: [Limitation?] = []
+    // The first step that fails keeps the container from starting.
     let problem =
       prepareSubPaths(of: view)
       ?? CreationProblem.profileProblem(of: view, &notes) {

@@ -1,13 +1,16 @@
 import Resources
 import Simulation
 
-// Routes faults to the supervisor of their target, and starts and stops components.
+// Routes faults to the supervisor of their target, and starts and stops components. A fault is a
+// stop, start, crash, hang or slowdown, from a tutor command, systemctl or a signal. `faults` holds
+// each component's current state, and the events that wait for a hung component.
 extension World: FaultEnvironment, SupervisorEnvironment {
 
   package mutating func inflict(
     _ fault: ComponentFault, on component: Component, cause: EventID? = nil
   ) {
     let delay: Int64 = faults.delay(of: component)
+    // If the component becomes faster, deliver the messages that its old delay still holds back.
     defer { if faults.delay(of: component) < delay { flushMessages(from: component) } }
     switch component {
     case .container(let place):
@@ -52,6 +55,7 @@ extension World: FaultEnvironment, SupervisorEnvironment {
       return setMember(member, up: !isDown, cause: cause)
     case .controllerManager, .cloudControllerManager, .scheduler, .kubelet: break
     }
+    // Only the API server's clients get here. They restart with fresh state and settings.
     if isDown { return end(component) }
     if component == .controllerManager {
       controllers = ControllerManager(kinds: api.types.count)

@@ -3,7 +3,10 @@ import Messages
 import Resources
 import Wire
 
-// Why a system service, a control plane component or a node does not work.
+// Tells `why` the reason that a system service, a control plane component or a node does not work.
+// A `.symptom` reason is no root cause: `because` attaches its cause, and `blocked(by:)` names the
+// subjects to examine next. `evidence` lists commands that confirm a reason. `controlPlane` is nil
+// unless the control plane runs as static pods, and each of its containers is a `Part`.
 extension World {
   /// The components without which pods or containers do not run, or cannot be reached.
   package var essentialComponents: [Component] {
@@ -20,12 +23,14 @@ extension World {
   package func outage(of component: Component) -> Reason? {
     if case .flanneld(let node) = component { return outage(of: .unit("flanneld", on: node)) }
     let state: ComponentState = state(of: component)
+    // First, the problems that the component's own state does not show.
     if case .unit("flanneld", let node) = component,
       controlPlane?.flannels.contains(node) ?? (state == .running),
       let reason = missingFlannelDevice(on: node)
     {
       return reason
     }
+    // With a control plane on a node, flanneld and kube-proxy run as DaemonSet pods.
     if case .unit(let name, let node) = component, let plane = controlPlane, state != .hung,
       let running = ["flanneld": plane.flannels, "kube-proxy": plane.proxies][name]
     {
@@ -41,6 +46,7 @@ extension World {
       return reason
     }
     guard state == .down || state == .hung else { return nil }
+    // The component is down or hung. A laboratory has machines but no cluster.
     if isLaboratory, component == .apiServer {
       return Reason(
         .component(component), .unavailable(.program(component.name)),
@@ -64,6 +70,7 @@ extension World {
           ? [] : [.on(host, "ps -eo stat,comm", shows: String(name.prefix(15)))])
     }
     if let part = controlPlane?.part(component) { return outage(of: part, title) }
+    // What remains is a systemd service that was stopped, cannot start, or is restarting.
     let status = Evidence.on(host, "systemctl status \(name) --no-pager", shows: "Active: ")
     if case .kubelet(let node) = component, let reason = idleKubelet(on: node) { return reason }
     let last: UnitLog.Change? = unitLog.lastIndex(name, on: host).map { unitLog.entries[$0].change }
@@ -214,6 +221,7 @@ extension World {
     else { return nil }
     let flag = Evidence.on(part.node, "sudo grep etcd-servers " + path, shows: urls)
     let evidence: [Evidence] = [flag, .on(part.node, "sudo ss -ltn", shows: "\(clients[0])")]
+    // The port is right, so only the address can be wrong.
     if urls.contains(":\(port)") {
       let targets: [SocketAddress] = urls.split(separator: ",").compactMap {
         SocketAddress(parsing: String($0))
@@ -260,6 +268,7 @@ extension World {
   package func manifestProblems(on node: String) -> [Reason] {
     let reader: StaticPodReader = staticPodReader(on: node)
     let paths: [String] = reader.paths
+    // Skip the parsing if every file has become a static pod.
     guard paths.count > kubelets[node]?.statics.count ?? 0 else { return [] }
     return paths.compactMap { path in
       guard let problem = StaticPodManifests.problem(inFile: path, on: node, self) else {

@@ -4,7 +4,10 @@ import Simulation
 import TLS
 import Wire
 
-// The state of the machines' systemd services, and the effects of their starts and exits.
+// The state of the machines' systemd services (units), and the effects of their starts and exits.
+// `inflict` applies a fault, such as a stop or a crash. The `fabric` is the packet-level network,
+// which is built on first use. A laboratory, or network lab, is a world with machines but no
+// cluster; its pods are bare network namespaces with one program each.
 extension World: UnitStatusEnvironment, ProgramNameSource {
   /// The services of a machine, whether they run or not.
   package func units(of host: String) -> [MachineUnit] {
@@ -16,6 +19,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     if change == .started { StartupFiles.restore(of: unit.name, on: host, in: &files) }
     let count: Int = unitLog.entries.count
     unitLog.note(UnitLog.Entry(host: host, unit: unit.name, at: now, change: change))
+    // Record the change in the journal only if the unit log accepted it.
     if unitLog.entries.count > count {
       let exitCode: Int32? = if case .ended(let code) = change { code } else { nil }
       record(.service(unit.name, host: host, isRunning: change == .started, exitCode: exitCode))
@@ -170,6 +174,7 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
       }),
       let port = unit.ports.first(where: { $0.local.port == number })
     else { return false }
+    // A hung service accepts the connection and never replies.
     if unit.isHung { return true }
     if port.role == .proxyMetrics,
       let note = ComponentLimitations.endpoints[String(incoming.path ?? "")]
@@ -214,6 +219,8 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
   mutating func configureRuntime(on node: String) {
     let text: String? = KubeletStartup.text(of: NodePaths.containerdConfig, on: node, self)
     let settings = ContainerdSettings(text ?? "")
+    // containerd's configuration takes effect only on the nodes of a cluster whose control plane
+    // runs as static pods. Elsewhere, any such file gets a note.
     let isSimulated: Bool = controlPlane != nil && kubelets[node] != nil
     if isSimulated ? settings.hasOtherSettings : text != nil,
       let note = KubeletLimitations.runtime[NodePaths.containerdConfig]

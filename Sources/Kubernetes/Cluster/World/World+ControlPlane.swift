@@ -5,7 +5,10 @@ import Simulation
 import Store
 import Tree
 
-// Routes events to the control plane's static pods and to the node agents.
+// Routes events to the control plane's static pods and to the node agents, flanneld and kube-proxy.
+// These components are simulated outside their containers, so `follow` starts and stops them as the
+// containers do. `controlPlane` is nil if the control plane is external (runs on no node), and each
+// of its `parts` links a component to its container. `network` is nil until packets are needed.
 extension World: ControlPlaneEnvironment {
   mutating func beginControlPlane(_ setup: WorldSetup) {
     if let plane = ControlPlane(nodes: setup.controlPlanes, kubelets: kubelets) {

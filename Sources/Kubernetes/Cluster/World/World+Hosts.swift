@@ -1,6 +1,9 @@
 import Resources
 import Store
 
+// Queries for the console and the shell: what a typed host name refers to, and whether a network
+// tool will ever finish. `on NAME COMMAND` is a tutor command that runs on a machine or in a pod. A
+// tool is a program, such as ping, that runs in the packet-level network (`fabric`) under a number.
 extension World {
   /// The hosts that a name in `on NAME` can refer to, as `node/NAME` or `NAMESPACE/POD`. More than
   /// one means that the name is ambiguous.
@@ -31,6 +34,8 @@ extension World {
     }
   }
 
+  /// True for a node, the external control plane, the LAN's router, a Docker host, or a network
+  /// namespace that is neither a cluster's pod nor created with `ip netns add`.
   private func isMachine(_ name: String) -> Bool {
     kubelets[name] != nil || isControlPlaneMachine(name)
       || name == Place.outsideName && !kubelets.names.isEmpty

@@ -3,7 +3,9 @@ import Machines
 import Simulation
 
 // Connects the packet-level network (`Fabric`) to the world. The fabric's signals become events,
-// and its tools, such as curl and ping, run on behalf of processes.
+// and its tools, such as curl and ping, run on behalf of processes. A tool has a number in the
+// fabric, and `network.owners` maps that number to the ID of the process that waits for its output.
+// Frames are simulated packets, and they are recorded only while the network is observed.
 extension World {
   mutating func handle(_ signal: FabricSignal, cause: EventID) {
     syncChangedServices()
@@ -38,8 +40,10 @@ extension World {
     for frame in out.frames { network?.frames.append(frame) }
     if !out.drops.isEmpty, network?.isObserved == true { network?.drops += out.drops }
     for drop in out.drops { record(.packetDropped(drop)) }
+    // The switch is off when a transcript from an earlier release is replayed.
     for edit in out.edits where switches.recordsNetworkEdits { record(.networkEdited(edit)) }
     if network?.firstServer == nil { network?.firstServer = out.served.first }
+    // `questions` are requests that reached a port whose server is simulated outside the fabric.
     for request in out.questions { serve(request, cause: cause) }
     for id in out.exits { finishExchange(id.number, cause: cause) }
     guard let cause else { return }
@@ -191,6 +195,7 @@ extension World {
     for _ in 0..<4 where processes[pid].isRunning && processes[pid].tool != nil {
       if !processes[pid].isUsingTool { run(pid, cause: cause) }
     }
+    // Interrupt the tool, run it at once instead of through the queue, and give it 1 ms to exit.
     if let number = processes[pid].tool, network != nil {
       var out = FabricOutput(observesFrames: network?.isObserved ?? false)
       let now = now

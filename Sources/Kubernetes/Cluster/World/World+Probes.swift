@@ -4,6 +4,9 @@ import Simulation
 import TLS
 import Wire
 
+// The world's side of the kubelet's network probes, which `Prober` runs. Frames are packets in the
+// simulated network (`fabric`), and a `part` is one container of the control plane.
+//
 // A probe is normally a direct call to the server. It is sent as frames once the network is
 // observed or was changed by hand. Both forms give the same result, log line and next probe time,
 // so observing changes nothing (`ProbeTests`).
@@ -80,6 +83,7 @@ extension World: ProbeEnvironment {
     else { return nil }
     if faults.isHung(part.component) { return (.late, prefix + KubeletProbe.late) }
     let store = plane.parts.first { $0.node == node && $0.container == "etcd" }
+    // The API server's health check fails without etcd, whether it is serving or still starting.
     if part.container == "kube-apiserver",
       part.isUp ? !hasStore || store?.isUp == false : hasLostEtcd(part)
     {

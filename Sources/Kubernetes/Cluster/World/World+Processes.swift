@@ -2,12 +2,19 @@ import Files
 import Simulation
 import Store
 
+// Runs processes. A process is a whole command line, and its `pid` is its index in `processes`.
+// `run` replays the program over its tape until it exits or makes a call that has no response yet.
+// `apply` copies that run's effects into the world, and `wait` starts the pending call. When the
+// response is ready, it is added to the tape and the process runs again.
 extension World {
   /// Creates a process and schedules its first run. Returns its ID. Typed lines enter the world
   /// here, with no `cause`.
   @discardableResult
   package mutating func start(_ process: Process, cause: EventID? = nil) -> Int {
+    // Outside input invalidates the results that a long program has computed ahead of time.
     if cause == nil { discardForecast() }
+    // A typed line brings its session's switches, which select the behavior for graded sessions
+    // and for replays of older transcripts.
     if process.role == .typed, switches != process.context.switches {
       switches = process.context.switches
       controllers.switches = switches
@@ -45,6 +52,7 @@ extension World {
     guard let process = process(pid) else {
       return ProcessStatus(place: .workstation, startedAt: now, isRunning: false, cpu: 0, memory: 0)
     }
+    // A sleep that simulates computation uses one core (1000 millicores).
     let work: Int64 = if case .sleep(_, isWork: true)? = process.tape.pending { 1000 } else { 0 }
     return ProcessStatus(
       place: process.context.place, startedAt: process.startedAt, isRunning: process.isRunning,
@@ -78,12 +86,14 @@ extension World {
     processes[pid].running = run.running
     keepFailures(of: run, by: pid)
     updatePoll(of: pid, in: run.pollingLoop)
+    // Track a container's main process that has entered another place, which may end under it.
     if processes[pid].role == .container, run.place != processes[pid].context.place,
       !visitingProcessIDs.contains(pid)
     {
       visitingProcessIDs.append(pid)
     }
     if run.hasBegunCommand { processes[pid].commandStartedAt = now }
+    // `lostPlace` is a container that ended while this process was inside it.
     if let lost = processes[pid].lostPlace, !processes[pid].isInside(lost) {
       processes[pid].lostPlace = nil
     }
@@ -104,6 +114,7 @@ extension World {
     processes[pid].progress = run.progress
     processes[pid].signalsTaken = run.signalsTaken
     if let checkpoint = run.checkpoint { processes[pid].checkpoint = checkpoint }
+    // Replays are cheap again, so restart the count toward the next `Lookahead`.
     if run.hasShortTape {
       processes[pid].resumeCount = 0
       processes[pid].nextLookahead = Lookahead.threshold
@@ -175,6 +186,7 @@ extension World {
       sideEffectCount += 1
       resolve(pid, .flag(signal(other, name, cause: cause)), cause: cause)
     case .startTool(let arguments, let input, let place, let account)?:
+      // Rate-limit the network tools, such as curl, that containers start. Each start waits once.
       if isLogged(processes[pid]), !processes[pid].hasWaitedForStartLimit {
         let startDelay = toolPace.delay(at: now)
         processes[pid].hasWaitedForStartLimit = startDelay > 0
@@ -217,7 +229,8 @@ extension World {
       // A program that cannot receive typed input gets end of input.
       let role = processes[pid].role
       if role != .typed, role != .container { resolve(pid, .input(nil), cause: cause) }
-    case .attach(let other, _, _)?:
+    case .attach(let other, seen: _, forInput: _)?:
+      // An attachment subscribes this process to another's output, as `kubectl attach` does.
       if !attachments.contains(where: { $0 == (pid, other) }) { attachments.append((pid, other)) }
       if let update = attachUpdate(of: pid) { resolve(pid, .attached(update), cause: cause) }
     case .feed(let other, let text)?:
@@ -233,6 +246,7 @@ extension World {
         .dockerRequest(request, host: host, pid: pid),
         afterMicroseconds: Effects.messageDelay + faults.delay(of: .dockerd(on: host)),
         cause: cause)
+    // The driver reads the real disk, and answers these two through `supply(file:)`.
     case .diskFiles?: processes[pid].receivedFiles = []
     case .diskFile?, nil: break
     }

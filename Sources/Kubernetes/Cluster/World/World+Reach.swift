@@ -2,7 +2,9 @@ import Machines
 import Simulation
 import Wire
 
-// API messages are not sent as frames, but they obey the same unplugged cables and partitions.
+// Decides which clients can reach the API server. API messages are not sent as frames through the
+// packet-level network (`fabric`), but they obey its unplugged cables and partitions: `updateReach`
+// lists the isolated machines in `faults.cutOff`, and the event loop checks each message against it.
 extension World {
   /// The microseconds until a connection attempt fails, after three unanswered ARP requests.
   private static let arpTime: Int64 = 3_060_000
@@ -31,10 +33,11 @@ extension World {
   /// Drops a request from a client that is cut off. The client gets an error after `arpTime`.
   mutating func lose(_ request: Request, _ ticket: Ticket, cause: EventID) {
     let failure = Response(.failure(.unreachable(controlPlaneAddress)))
-    let isProgram = request.client.isClusterComponent
+    // A component retries forever, so its failures must not keep the world from settling.
+    let isComponent = request.client.isClusterComponent
     schedule(
       .response(failure, request.client, ticket), afterMicroseconds: Self.arpTime, cause: cause,
-      background: isProgram)
+      background: isComponent)
   }
 
   /// The response that a client actually receives. It becomes a connection error if the client is
@@ -78,6 +81,7 @@ extension World {
   /// Ends the watches of newly isolated nodes, and resumes the connections of the others.
   mutating func updateReach() {
     guard let fabric = network?.fabric else { return }
+    // `outside` is the LAN's router. It stands in for the workstation and an external control plane.
     let outside = fabric.machine(named: Place.outsideName)
     if let plane = controlPlane, plane.nodes.count > 1, let outside {
       isolate(

@@ -2,6 +2,10 @@ import Resources
 import Simulation
 import Store
 
+// The event loop. `step` takes the next event and passes it to its recipient: the API server, a
+// component, a process, a Docker engine, or the packet-level network (`fabric`). A component
+// collects its requests and timers in `Effects`, which `apply` schedules; `follow` then updates
+// whatever depends on that component. `faults` knows which components are down, hung or slow.
 extension World {
   /// Handles the next event and returns its journal entry; nil if the queue is empty.
   @discardableResult
@@ -85,6 +89,7 @@ extension World {
         noteServices(since: historyIndex)
       }
       announce(since: historyIndex, cause: event.id, background: background)
+      // Tell the controller manager about any kind that this request added, as a CRD does.
       for kind in knownKindCount..<api.types.count
       where api.types[kind].resource.verbs.contains("watch") {
         schedule(
@@ -97,6 +102,7 @@ extension World {
     }
     // client-go's event broadcaster ignores every response but a failure, and the simulated
     // components ignore failures too.
+    // Ticket 0 marks a request whose sender does not wait for the response.
     if request.kind == Catalog.events, ticket.number == 0, request.client.isClusterComponent {
       return
     }
@@ -214,6 +220,7 @@ extension World {
   {
     effects.sender = component
     if case .restart = wake { return restart(component, cause: effects.event) }
+    // Ignore the timer of a component that has exited, unless it is meant to outlive it.
     if faults.hasEnded(component, since: effects.event), !wake.firesWithoutComponent { return }
     if case .start = wake { prepareElection(component, effects.event) }
     switch component {

@@ -6,7 +6,9 @@ import Tree
 import Wire
 
 // Builds the packet-level network of a cluster, and keeps it in sync with the pods. The network is
-// built on first use, so a world that sends no packets never pays for it.
+// built on first use, so a world that sends no packets never pays for it. `Fabric` is that network:
+// machines, namespaces, devices and routes. Changes to it go inside `within`, which collects the
+// events that they schedule. To wire a pod is to give it a namespace, an address and its open ports.
 extension World {
   /// Builds the network for the current nodes and pods. If it already exists, only applies pending
   /// Service changes.
@@ -17,6 +19,7 @@ extension World {
     let names = kubelets.names
     let machines = names.map { kubelets[$0] }.compactMap { $0 }
     let range = CIDR(parsing: podRange) ?? CIDR(IPv4Address(10, 244, 0, 0), 16)
+    // flanneld and kube-proxy are pods if the control plane runs on a node, and otherwise units.
     let areAgentsPods = controlPlane != nil
     let zones = machines.map { zone(of: $0.node) }
     // A node that has had Calico from the start needs no bridge.
@@ -34,6 +37,7 @@ extension World {
     network = WorldNetwork(fabric)
     noteMachineLeases()
     recordAllLeases()
+    // The build started every agent, so stop those whose pods are not running.
     if let plane = controlPlane {
       for name in names where !plane.flannels.contains(name) { stopFlanneld(on: name) }
       for name in names where !plane.proxies.contains(name) { runProxy(false, on: name) }
@@ -112,6 +116,7 @@ extension World {
 
   /// Updates the open ports of a place's network namespace to match its servers.
   package mutating func wireServers(at place: ProcessContext.Place, cause: EventID?) {
+    // A namespace that was created with `ip netns add`.
     if place.machineOfNamespace != nil {
       let listeners: [PodService] = servers(at: place).flatMap(\.listeners)
       return changeFabric(cause: cause) { $0.setServices(listeners, of: place.machineName) }
@@ -139,6 +144,7 @@ extension World {
       let isOver = worker.pod.body.isTerminal || worker.isStopping && worker.hasNoLiveContainers
       guard worker.hasSandbox, !worker.address.isEmpty, !isOver else { continue }
       // The network identifies pods by name, and a reused name belongs to the newest pod.
+      // A mirror pod, whose `runtimeUID` differs from its UID, does not replace its static pod.
       if let stored = self.pod(worker.pod.key), stored.uid != uid, stored.runtimeUID == stored.uid {
         continue
       }
@@ -245,6 +251,7 @@ extension Fabric {
     return configured ?? address(at: index, behind: router)
   }
 
+  /// Nodes are numbered from `.11` in a /24, and from `.1.1` in a /16.
   static func address(at index: Int, behind router: CIDR) -> IPv4Address {
     router.network.host(UInt32(router.length == 24 ? 11 + index : 257 + index))
   }
@@ -252,6 +259,7 @@ extension Fabric {
   /// The address and prefix of the LAN's router: `.1` of the /24 that the nodes' configured
   /// addresses share, or else a default subnet that is large enough.
   static func router(_ kubelets: [Kubelet]) -> CIDR {
+    // Shifting by 24 bits gives the first octet (127 is loopback), and by 8 bits the /24.
     if let first = kubelets.first.flatMap({ IPv4Address(parsing: $0.address) }),
       first.bits >> 24 != 127, kubelets.count <= 200 || !router(kubelets.count).contains(first),
       kubelets.allSatisfy({ (IPv4Address(parsing: $0.address)?.bits ?? 0) >> 8 == first.bits >> 8 })

@@ -5,6 +5,8 @@ import Store
 import Tree
 
 /// Static pods are files in a directory of their node. Editing or moving one notifies the kubelet.
+/// The control plane's components run as such pods: each entry of `controlPlane.parts` links a
+/// component to its node, its container's name and its pod's UID, which is a hash of the manifest.
 enum StaticPodManifests {
   static let directory: String = "/etc/kubernetes/manifests"
 
@@ -121,6 +123,7 @@ enum StaticPodManifests {
         guard let pod = try env.staticPodReader(on: node).staticPod(inFile: path) else { continue }
         guard let resource = refusedReference(of: pod, on: node, env) else {
           // The kubelet reads the files in name order into a store that is keyed by the pod's name.
+          // Lessons, exams and replays of older transcripts report a note about the duplicate instead.
           if env.switches.lastManifestWins {
             pods.removeAll { $0.key == pod.key }
           } else if pods.contains(where: { $0.key == pod.key && $0.uid != pod.uid }),

@@ -35,7 +35,7 @@ extension System {
   /// state, as when a replay must reproduce all of its output.
   package mutating func enterNestedLoop() -> NestedLoop? {
     // Captured output, and the output of a part that a replay skips, cannot be restored. The switch
-    // is off when a transcript from an earlier release is replayed.
+    // is off when replaying a transcript's line that was ended at the step limit of a single run.
     guard captured.isEmpty, printedInPart == nil, context.switches.savesIterations else {
       return nil
     }

@@ -11,6 +11,9 @@ extension Snapshot {
     // Without an error message, a nonzero exit code is an ordinary result. 124 means a timeout, and
     // 128 or more a signal.
     guard exit != 0, exit != 124, exit < 128, !line.errors.isEmpty else { return false }
+    // The world is to blame if the command found something unavailable or blocked, if a network
+    // request failed, or if the API server returned an error other than those for bad input (400
+    // Bad Request, 404 Not Found and 422 Invalid).
     for reason in line.process.reasons {
       if case .unavailable = reason.rule { return false }
       if !reason.blockers.isEmpty { return false }

@@ -7,6 +7,10 @@ import Snapshots
 import Store
 import Tree
 
+// The part of `why` that answers from history: which write produced the current state, and what led
+// to it. A story is the chain of changes from a typed line to an event; with `--events`, the raw
+// events are listed instead. `CauseIndex` caches these searches, `Reasoning` is the formatted
+// answer, and a `kind` is an index into the API server's resource types.
 extension WhyVerb {
   /// Explains the latest change to a subject, a field or, without arguments, the whole world.
   func history(
@@ -37,7 +41,7 @@ extension WhyVerb {
       return .refused(text[snapshot.language], exit: 1)
     }
     switch question.subject {
-    case .container(.container(let host, _, let id))?:
+    case .container(.container(node: let host, pod: _, name: let id))?:
       return Outcome(snapshot.story(ofContainer: id, on: host, withEvents: withEvents, &index))
     case .object?, nil: break
     default: return Outcome()

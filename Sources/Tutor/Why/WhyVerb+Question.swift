@@ -3,6 +3,9 @@ import Docker
 import Narration
 import Snapshots
 
+// Parses the arguments of the `why` command and, below, finds the answers to two kinds of question.
+// A `Choice` says why one candidate, such as a node, won over the others. An `Origin` says where a
+// value came from. A bare `why` has no arguments.
 extension WhyVerb {
   /// The parsed arguments of `why`.
   struct Question {
@@ -53,6 +56,7 @@ extension WhyVerb {
         isAboutObjects = true
       }
       let withEvents: Bool = words.contains("--events")
+      // After moving through history, a bare `why` asks about that point, not about what is wrong.
       let isAtChange: Bool = snapshot.shownChange != nil || snapshot.isAtEvent || snapshot.isPaused
       self.arguments = arguments
       self.subject = subject

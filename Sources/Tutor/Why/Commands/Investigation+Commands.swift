@@ -4,6 +4,9 @@ import Resources
 import Simulation
 import Snapshots
 
+// Explains, for `why`, a finished command line that failed, and API requests that RBAC forbids. A
+// command may record `Reason`s on its process as it runs. A symptom is a reason that names no
+// cause, and its blockers are the subjects to investigate next.
 extension Investigation {
   /// Explains a command's failure from its own recorded reasons or its error message. This is the
   /// fallback when no request or Docker operation explains it.
@@ -45,6 +48,7 @@ extension Investigation {
     guard let pod = record as? Object<Pod> else {
       return Authorizer(world.api.store).reasons(ofBinding: record)
     }
+    // Report the pod's last denied request, unless the learner typed the command that sent it.
     guard let (request, response, event) = world.api.denials[pod.uid], let event,
       let role = sender(of: event)?.role, role != .typed
     else { return [] }

@@ -6,6 +6,10 @@ import Machines
 import Snapshots
 import Timeline
 
+// Collects the reasons that `why` gives for a Docker container, image or Compose service.
+// `ContainerSources` is what a container was made from: its `docker run` flags, Compose file and
+// Dockerfile. A `Place` identifies a machine or a container. A reason's evidence is a command that
+// shows the problem, so it is dropped once the container is removed.
 extension Investigation {
   /// Explains a Docker container: unapplied edits, kills and restarts, failures, and settings that
   /// have no effect.
@@ -35,6 +39,7 @@ extension Investigation {
     if container.wasStopped { return events + found }
     let sources = ContainerSources(container, on: engine)
     let settings: [Reason] = sources.ineffectiveSettings(in: world)
+    // If the sources explain the first fault, present that fault as their symptom.
     if let index = found.firstIndex(where: { $0.severity == .fault }),
       let cause = deeperCause(of: found[index], at: place, sources, settings)
     {
@@ -71,6 +76,7 @@ extension Investigation {
       let engine = world.docker.engine(on: place.machineName)
     else { return [] }
     return staleReasons(of: container, on: engine).filter { edit in
+      // Match the faulty setting with the Compose key or file whose edit would change it.
       switch (setting, edit.rule.setting) {
       case (.port, .field("ports")?), (.flag("-p"), .field("ports")?),
         (.network, .field("networks")?), (.flag("--network"), .field("networks")?),
@@ -115,6 +121,7 @@ extension Investigation {
     guard let stages = world.lastRequest(where: { $0.place == place })?.stages,
       stages.failure != nil
     else { return nil }
+    // Without an address, the DNS lookup failed: the server's container may not have existed yet.
     if stages.address == nil {
       return world.docker.engine(on: place.machineName)?.containers.filter {
         $0.composeService == stages.name

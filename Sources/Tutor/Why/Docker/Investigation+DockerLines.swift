@@ -3,44 +3,52 @@ import Docker
 import Messages
 import Snapshots
 
-// Explains a typed `docker` line: why it failed, what it inspected, or what it caused.
+// Chooses what `why` says after a `docker` command line (`EndedLine`): why it printed a surprising
+// value, why it failed, or why it rebuilt, re-created or killed something. An empty result lets the
+// caller, `reasons(of:)`, try other explanations. The journal's occurrences are the engine's
+// actions, and a reason's blockers are the subjects to investigate next. The numeric limits only
+// bound the work.
 extension Investigation {
   func dockerReasons(of line: EndedLine) -> [Reason] {
     guard !world.dockers.isEmpty else { return [] }
     if let reason = observation(by: line) {
       return [reason]
     }
+    // The command itself blamed a Docker container, which is a container without a pod.
     if let last = line.process.reasons.last,
-      case .container(.container(_, "", _))? = last.blockers.first
+      case .container(.container(node: _, pod: "", name: _))? = last.blockers.first
     {
       // If the line printed an error and the reason has no causes, that error is the better
       // symptom.
       return line.errors.isEmpty || !last.causes.isEmpty ? [last] : []
     }
+    // A read-only line runs on a copy of the world (`trial`), so it has no effects to explain.
     guard !line.hasFailed, line.trial == nil else { return [] }
-    let events: [Reason] = events(of: line)
-    if let fault = events.first(where: { $0.severity == .fault }) { return [fault] }
-    return events.isEmpty || hasNewDockerProblem(since: line) ? [] : events
+    let effects: [Reason] = effectReasons(of: line)
+    if let fault = effects.first(where: { $0.severity == .fault }) { return [fault] }
+    // A container that is now broken matters more than remarks about how it was made.
+    return effects.isEmpty || hasNewDockerProblem(since: line) ? [] : effects
   }
 
   /// Why a line re-created or killed a container, or used or missed the build cache.
-  private func events(of line: EndedLine) -> [Reason] {
-    var events: [Reason] = []
+  private func effectReasons(of line: EndedLine) -> [Reason] {
+    var reasons: [Reason] = []
     var kills: [Reason] = []
     for item in world.journal.occurrences.suffix(500) where line.events.contains(item.eventCount) {
       switch item.occurrence {
-      case .docker(.imageTagged(let name, true), let host):
+      case .docker(.imageTagged(let name, isBuilt: true), let host):
         let isLast: Bool = item.eventCount == world.journal.occurrences.last?.eventCount
-        // If the line continued after the build, a slow build is only a remark.
-        events += dockerReasons(ofImage: name, on: host).map {
+        // If the line continued after the build, a slow build (`.applies`) is only a remark.
+        reasons += dockerReasons(ofImage: name, on: host).map {
           if !isLast, case .applies = $0.rule { $0.with(.remark) } else { $0 }
         }
-      case .docker(.containerCreated(_, _, let reason?), _): events.insert(reason, at: 0)
-      case .docker(.containerSignaled(_, _, let reason?), _): kills.append(reason)
+      case .docker(.containerCreated(_, image: _, recreation: let reason?), _):
+        reasons.insert(reason, at: 0)
+      case .docker(.containerSignaled(_, signal: _, timeout: let reason?), _): kills.append(reason)
       default: break
       }
     }
-    return events + kills
+    return reasons + kills
   }
 
   /// True if a container that has been created or started since a line began has a fault or stale settings.
@@ -66,6 +74,7 @@ extension Investigation {
       let engine = world.docker.engine(on: line.process.context.place.machineName),
       let container = container(enteredBy: line, words[verb...], on: engine)
     else { return nil }
+    // A query may miss data because the image skipped its init scripts on an existing volume.
     if words.contains(where: ["psql", "mysql", "mariadb"].contains) {
       return world.skippedSetup(of: container, on: engine)?.with(line.hasFailed ? .fault : .remark)
     }
@@ -75,10 +84,13 @@ extension Investigation {
       index in
       line.text.contains(" " + words[index]) ? words.lastIndex(of: words[index]) : nil
     }
+    // The variables that the line reads, written as `$NAME` or `${NAME}`.
     var names: [String] = words[verb...].filter { $0.hasPrefix("$") }.map { String($0.dropFirst()) }
     names += zip(words, words.dropFirst()).filter { $0.0 == "$" }.map(\.1)
     // Without single quotes or a backslash, the learner's own shell expands the variable.
     if !line.text.contains(where: "'\\".contains) {
+      // That matters if the host shell's value differs from the container's, unless the line passes
+      // it on purpose, as in `-e NAME=$NAME`.
       let expanded: String? = names.first {
         container.configuration.variables[$0] != nil
           && container.configuration.variables[$0] != container.createOptions.sources.shell[$0]
@@ -95,6 +107,8 @@ extension Investigation {
       }
       names = []
     }
+    // Add the names after `printenv` or `grep`, and the variables that the learner may expect in
+    // the listing: those that `.env` or the Dockerfile sets but the container lacks.
     if let listing {
       let filters: [String] = words[(listing + 1)...].filter {
         !["grep", "sort"].contains($0) && !$0.hasPrefix("-")

@@ -3,6 +3,9 @@ import Messages
 import Resources
 import Tree
 
+// Explains, for `why`, a change that did not last. An `ObjectWrite` is one stored version of an
+// object with the request that wrote it. Its `source` is the command that sent it, nil for a
+// controller, and its `layers` are the manifest followed by any Kustomize overlays.
 extension Investigation {
   /// Reports a recent change by the learner that a controller or a later command overwrote.
   ///
@@ -17,10 +20,12 @@ extension Investigation {
       else { continue }
       let before: Value = write.old?.tree ?? .null
       let live: Value = record.tree
+      // Look at each field that this write set and that has a different value now.
       for (path, value) in write.new.tree.settings
       where path.value(in: before) != value && path.value(in: live) != value
         && path.names.first != "metadata"
       {
+        // Find the write that set the live value, and require that it replaced this one's directly.
         let liveValue: Value? = path.value(in: live)
         guard
           let overwrite = later.first(where: {
@@ -53,6 +58,7 @@ extension Investigation {
   private func fix(
     for path: FieldPath, of write: ObjectWrite, overwrittenBy last: ObjectWrite, isReverted: Bool
   ) -> Text? {
+    // Two manifests: report only one command that defined the object twice.
     if let first = write.layers.first, let second = last.layers.first {
       let isOneCommand: Bool =
         write.request?.client == last.request?.client && write.source?.words == last.source?.words
@@ -62,6 +68,7 @@ extension Investigation {
         : nil
     }
     guard write.old != nil else { return nil }
+    // A controller restored its own value, on behalf of an owner or an autoscaler.
     if last.isByComponent, let request = last.request {
       guard case .object(let scaler) = component(setting: path, in: last, request) else {
         return world.api.controller(of: write.new).map {
@@ -72,6 +79,7 @@ extension Investigation {
         "Change minReplicas or maxReplicas of \(scaler) instead",
         "改为修改 \(scaler) 的 minReplicas 或 maxReplicas")
     }
+    // A manifest undid an imperative change or, below, the reverse.
     if last.manifest != nil {
       return isReverted
         ? Text("Make the change in the manifest, or leave the field out of it", "在清单中修改，或从清单中去掉该字段")

@@ -7,10 +7,14 @@ import Snapshots
 import Timeline
 import Tree
 
-// Compares an object with the files that it came from.
+// Compares an object with the files that it came from, so that `why` can report edits that were not
+// applied. An `ObjectWrite` is one stored version of the object with the command (`source`) that
+// sent it. Its `layers` are the manifest that defines the object and then any Kustomize overlays,
+// each with its text at that time. A `SourceFile` has the file's text now.
 extension Investigation {
   /// Why a change that the learner made has no effect on an object.
   func sourceReasons(of record: any Record) -> [Reason] {
+    // Nodes and owned pods are not written from the learner's files.
     if record is Object<Node> || record is Object<Pod> && !record.ownerReferences.isEmpty {
       return []
     }
@@ -66,6 +70,7 @@ extension Investigation {
     let edited: Value = document.value.withEncodedData
     guard edited != before else { return addedDefinition(beside: record, write, file, text) }
     let live: Value = record.tree
+    // The first edited field whose new value the live object does not have.
     let path: FieldPath? = (edited.settings + before.settings).map(\.path).first {
       $0.value(in: edited) != $0.value(in: before)
         && !$0.stores($0.value(in: edited), as: $0.value(in: live))
@@ -140,6 +145,7 @@ extension Investigation {
     guard index > 0, layer.tree["spec"] != nil, namesake(of: record, appliedFrom: text) == nil
     else { return nil }
     let live: Value = record.tree
+    // A field that this layer changed, that is still live, and that the file no longer sets.
     let field: FieldPath.Field? = layer.tree.settings.first { path, value in
       path.value(in: write.layers[index - 1].tree) != value
         && path.stores(value, as: path.value(in: live))

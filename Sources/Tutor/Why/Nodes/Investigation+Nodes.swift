@@ -4,11 +4,15 @@ import Narration
 import Resources
 import Snapshots
 
+// Collects the reasons that `why` gives for nodes, machines and stopped components. On a `Reason`,
+// `because` attaches known causes, `blocked(by:)` names subjects to investigate next, `fix` is
+// advice, and `fixed(by:)` is a command that carries it out.
 extension Investigation {
   /// Explains why a node is not ready, or which node problem or stopped component blocks an object.
   func nodeReasons(of record: any Record) -> [Reason] {
     if let node = record as? Object<Node> { return reasons(of: node) }
     if let pod = record as? Object<Pod>, let reason = nodeProblem(of: pod) { return [reason] }
+    // A static pod's manifest has no effect if a later file defines the same pod.
     if let pod = record as? Object<Pod>, pod.metadata.annotations[StaticPod.source] != nil,
       let reason = world.overriddenManifests(on: pod.spec.nodeName, of: pod.key).first,
       reason.severity == .fault
@@ -49,6 +53,7 @@ extension Investigation {
     ]
   }
 
+  /// Resolves the NAME of `why NAME` to an essential component, such as a kubelet, or a machine.
   func machineSubject(named name: String) -> Reason.Subject? {
     if let component = (try? ProgramName(name).components(in: world))?.first,
       world.essentialComponents.contains(component)
@@ -67,7 +72,7 @@ extension Investigation {
         return item
       }
       guard item.command.contains(" logs "),
-        case .container(.container(let node, _, let name)) = reason.subject
+        case .container(.container(node: let node, pod: _, name: let name)) = reason.subject
       else { return nil }
       return .on(
         node, "'sudo crictl logs $(sudo crictl ps -aq --name \(name) | head -1)'",

@@ -2,6 +2,9 @@ import Cluster
 import Files
 import Resources
 
+// Answers `why CONTAINER VARIABLE` and `why CONTAINER /PATH` with an `Origin`, a value and the
+// chain of sources that it came from. `account(at:)` gathers the facts about any container.
+// `world.container(at:)` (the `view`) exists only for a pod's container, so nil means Docker.
 extension Investigation {
   /// Returns the origin of a container's environment variable, or nil if it is not set.
   func origin(ofVariable name: String, in container: Place) -> Origin? {
@@ -19,6 +22,7 @@ extension Investigation {
       return dockerOrigin(of: .variable(name), in: container)
         ?? (isConfigured ? image : Origin(value, from: .default(of: "Docker")))
     }
+    // Not in the pod spec: a Service link, the image's ENV or the runtime set it.
     guard let definition = view.definitions(of: name).last else {
       if let service = view.linkedService(of: name, world.api.store) {
         return Origin(value, from: .component("kubelet", for: "Service " + service))
@@ -52,6 +56,7 @@ extension Investigation {
     let path: String = FilePath.absolute(typedPath, in: search.workingDirectory)
     let real: String? = (try? search.view.find(path, search.disks))?.path
     let view: ContainerView? = world.container(at: container)
+    // In order: a volume, a mount that the runtime adds, the writable layer, and an image layer.
     if let volume = account.surroundings.volumes.holding(path)
       ?? real.flatMap(account.surroundings.volumes.holding)
     {

@@ -4,6 +4,10 @@ import Messages
 import Resources
 import Tree
 
+// Answers `why OBJECT FIELD` with an `Origin`, a value and the chain of sources that it came from:
+// a manifest line, a command, an owner's template, a controller or a default. `writes(of:)` lists
+// the object's stored versions with their requests, newest first. A write's `layers` are its
+// manifest and any Kustomize overlays, each with its text at that time.
 extension Investigation {
   /// Returns the origin of an object's field. `path` may be just the end of the field's path, if
   /// that is unambiguous.
@@ -54,6 +58,7 @@ extension Investigation {
     let text: String = file.text ?? layer.text
     let line: Int? = line(of: path, in: layer, text: text)
     if line != nil || text == layer.text { return .file(file.name, line: line) }
+    // The file no longer has the applied value. If that edit is still unapplied, cite its line.
     guard layer.role == .definition, let document = manifests.document(like: layer.tree, in: text),
       let live = record(of: .init(write.new)),
       writes(of: live).first(where: { $0.manifest != nil })?.layers.first?.text != text
@@ -155,6 +160,7 @@ extension Investigation {
       let sent = write.body.flatMap(field.path.value)
     else { return nil }
     let path: FieldPath = start + field.path
+    // The owner's template may have changed since it produced this object.
     let ownerAtCreation: (any Record)? = writes(of: owner).first { $0.revision < write.revision }?
       .new
     let earlierOwner: any Record = ownerAtCreation ?? owner
@@ -164,6 +170,7 @@ extension Investigation {
       return nil
     }
     let earlier: Origin? = origin(of: path.nearest(in: version.tree).path, in: version)
+    // Do not mention an intermediate owner, such as a ReplicaSet, or one that only had a default.
     if let earlier, owner.metadata.controller != nil || earlier.sources == [Self.serverDefault] {
       return earlier
     }

@@ -2,6 +2,9 @@ import Cluster
 import Resources
 import Tree
 
+// Finds the `Origin:` line of a `why` answer: the manifest line, flag or default that must change.
+// A reason's `rule` classifies the problem and names the `Setting` at fault, such as a field, a
+// port or a variable. Its `owner`, or else its `subject`, has that setting.
 extension Investigation {
   /// Where the setting of a reason came from; nil if that is unknown or ambiguous.
   func origin(of reason: Reason) -> Origin? {
@@ -20,6 +23,7 @@ extension Investigation {
     case (.container(let place), .file(let path)):
       return origin(ofPath: path, in: place)
     case (.container(let place), _):
+      // A container without a pod UID is a Docker container.
       guard case .container(let node, let uid, let name) = place, !uid.isEmpty else {
         return dockerOrigin(of: setting, in: place)
       }
@@ -61,6 +65,7 @@ extension Investigation {
       // A container fails because of its limits, but a pod is scheduled by its requests.
       found.removeAll { !$0.path.names.contains(container == nil ? "requests" : "limits") }
     }
+    // Narrow several candidates to the one that has the faulty value, alone or as `key=value`.
     if let value = rule.settingValue {
       let equal: [FieldPath.Field] = found.flatMap {
         [$0] + FieldPath.fields(of: $0.value, at: $0.path)
@@ -99,6 +104,7 @@ extension Investigation {
       } != nil
     }
     guard var path = valid else { return nil }
+    // The field belongs in the template of the top-level owner, such as a Deployment.
     var top: any Record = record
     while let (owner, start) = template(of: top) {
       top = owner

@@ -2,6 +2,9 @@ import Cluster
 import Helm
 import Resources
 
+// Traces fields and values to a Helm chart, for `why`. `run(of:)` returns the record of how a
+// release was rendered, whose `refusals` are the objects that the API server rejected.
+// `TracedChart` repeats that rendering and tracks where each output came from.
 extension Investigation {
   /// The Helm value or template line behind a field; nil unless a release rendered the object.
   func helmOrigin(ofField path: String, in record: any Record) -> Origin? {

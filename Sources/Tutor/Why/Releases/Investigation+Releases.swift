@@ -5,6 +5,10 @@ import Resources
 import Snapshots
 import Tree
 
+// Collects the reasons that `why` gives for a Helm release or a `helm` command line. Each rendering
+// leaves a `ChartRun` record (a client note) with its inputs and its `refusals`, the objects that
+// the API server rejected. Its `revision` is nil if it stored no release, as in a preview.
+// `TracedChart` repeats the rendering to find the template line or value at fault.
 extension Investigation {
   /// The two most recently changed releases. Investigating a release requires rendering its chart,
   /// so a bare `why` considers only these.

@@ -3,6 +3,8 @@ import Messages
 import Simulation
 import Snapshots
 
+// Keeps `why` from asking for a fix when waiting is enough. An `Answer` is a chain of reasons from
+// a symptom to its root. A `SubjectIdentity` finds the same subject again in a later state.
 extension Investigation {
   /// The times, in seconds from now, at which a copy of the world is checked. The last ones outlast
   /// a long startup probe.

@@ -3,6 +3,9 @@ import Machines
 import Messages
 import Snapshots
 
+// Finds the network request that `why` should explain, and passes it to `RequestReasons`. An
+// `EndedLine` is a finished command line, with the range of event numbers during which it ran. A
+// `Place` identifies a machine or a container.
 extension Investigation {
   /// The last request that a typed line sent.
   func lastRequest(of line: EndedLine) -> SentRequest? {

@@ -4,9 +4,13 @@ import Messages
 import Narration
 import Resources
 
-// Compares a name, an address and a port with the cluster's Services, pods and nodes.
+// Finds the cause of a failed request for `why`, by comparing it with the cluster's Services, pods
+// and nodes. `name`, `address` and `port` are what the client asked for, `sender` is its display
+// name, and `machine` is its host. `targetSetting` is the setting that supplied the name. In
+// `.mismatch`, `wanted` is what the faulty setting asks for and `found` is what exists.
+// `owned(by:)` names the object or container to edit, and `blocked(by:)` what to investigate next.
 extension RequestReasons {
-  /// Returns a reason if `host` is not a valid Service name, and otherwise nil.
+  /// Returns a reason if `host`, the first DNS label of `name`, is not a valid Service name.
   private func impossibleName(_ host: String, among services: [String], in namespace: String)
     -> Reason?
   {
@@ -57,6 +61,7 @@ extension RequestReasons {
   /// Explains a failed DNS lookup by comparing the name with the cluster's Ingresses, Services and
   /// pods.
   var nameCauses: [Reason] {
+    // An Ingress serves this host name, but no DNS record exists for it.
     let ingresses: [Object<Ingress>] = investigation.all(Ingress.self)
     if let ingress = ingresses.first(where: { $0.spec.rules.contains { $0.host == name } }) {
       return [
@@ -71,68 +76,84 @@ extension RequestReasons {
           evidence: [.kubectl("get ingress", in: ingress.namespace, shows: name)])
       ]
     }
-    let labels: [String] = name.lowercased().split(separator: ".").map(String.init)
+    let dnsLabels: [String] = name.lowercased().split(separator: ".").map(String.init)
     let namespaces: [String] = world.api.store.tables[Catalog.namespaces].records.map(\.name)
-    let namedNamespace: String? = labels.dropFirst().first(where: namespaces.contains)
-    guard let host = labels.first, namedNamespace != nil || !OutsideHosts.isPublic(name) else {
+    let namedNamespace: String? = dnsLabels.dropFirst().first(where: namespaces.contains)
+    // A public name that mentions no namespace is not meant for the cluster.
+    guard let host = dnsLabels.first, namedNamespace != nil || !OutsideHosts.isPublic(name) else {
       return []
     }
-    let named: [Object<Service>] = investigation.all(Service.self).filter { $0.name == host }
-    guard namedNamespace != nil || labels.count == 1 || request.pod != nil else { return [] }
-    guard let pod = request.pod else { return named.first.map { unreachable($0, name) } ?? [] }
+    let namesakes: [Object<Service>] = investigation.all(Service.self).filter { $0.name == host }
+    // Outside a pod, only a short or namespace-qualified name can mean a Service, and even then
+    // cluster DNS is out of reach.
+    guard namedNamespace != nil || dnsLabels.count == 1 || request.pod != nil else { return [] }
+    guard let pod = request.pod else { return namesakes.first.map { unreachable($0, name) } ?? [] }
     let namespace: String = namedNamespace ?? pod.namespace
     // A StatefulSet's pod has the DNS name `POD.SERVICE`.
-    let member: Object<Pod>? = world.api.store.get(Pod.self, ObjectKey(namespace, host))
-    let domain: String? = member?.spec.rest["subdomain"]?.string
-    let local: [Object<Service>] = investigation.all(Service.self, in: namespace)
-    let parent: Object<Service>? = local.first { $0.name == labels.dropFirst().first }
-    if let member, let domain, (parent ?? local.first { $0.name == domain })?.name != domain {
-      let key = ObjectKey(namespace, member.metadata.controller?.name ?? "")
-      let owner: any Record = world.api.store.get(Catalog.statefulSets, key) ?? member
+    let namedPod: Object<Pod>? = world.api.store.get(Pod.self, ObjectKey(namespace, host))
+    let subdomain: String? = namedPod?.spec.rest["subdomain"]?.string
+    let localServices: [Object<Service>] = investigation.all(Service.self, in: namespace)
+    let parentService: Object<Service>? = localServices.first {
+      $0.name == dnsLabels.dropFirst().first
+    }
+    // The pod exists, but its subdomain is not the Service in the name, or is no Service at all.
+    if let namedPod, let subdomain,
+      (parentService ?? localServices.first { $0.name == subdomain })?.name != subdomain
+    {
+      let key = ObjectKey(namespace, namedPod.metadata.controller?.name ?? "")
+      let owner: any Record = world.api.store.get(Catalog.statefulSets, key) ?? namedPod
       let field: String = owner is Object<Pod> ? "subdomain" : "serviceName"
-      let selecting = local.filter {
-        Selector(labels: $0.spec.selector).matches(member.metadata.labels)
+      let selecting = localServices.filter {
+        Selector(labels: $0.spec.selector).matches(namedPod.metadata.labels)
       }
-      let headless: String? = (parent ?? selecting.first { $0.spec.clusterIP == "None" })?.name
+      let headless: String? = (parentService ?? selecting.first { $0.spec.clusterIP == "None" })?
+        .name
       return [
         Reason(
-          subject, .mismatch(.field("spec." + field), wanted: domain, found: headless),
+          subject, .mismatch(.field("spec." + field), wanted: subdomain, found: headless),
           Text(
-            "\(owner.title) has \(field) \(domain), \(headless.map { "so its pods get no DNS names under Service " + $0 } ?? "but no Service has that name")",
-            "\(owner.title) 的 \(field) 是 \(domain)，\(headless.map { "因此它的 Pod 在 Service \($0) 下没有 DNS 名称" } ?? "但没有同名的 Service")"
+            "\(owner.title) has \(field) \(subdomain), \(headless.map { "so its pods get no DNS names under Service " + $0 } ?? "but no Service has that name")",
+            "\(owner.title) 的 \(field) 是 \(subdomain)，\(headless.map { "因此它的 Pod 在 Service \($0) 下没有 DNS 名称" } ?? "但没有同名的 Service")"
           ),
           fix: Text(
-            "\(headless.map { "Re-create it with \(field): " + $0 } ?? "Create the headless Service " + domain)",
-            "\(headless.map { "用 \(field): \($0) 重新创建它" } ?? "创建无头 Service " + domain)"),
-          evidence: [.yaml(owner, shows: "\(field): \(domain)")]
+            "\(headless.map { "Re-create it with \(field): " + $0 } ?? "Create the headless Service " + subdomain)",
+            "\(headless.map { "用 \(field): \($0) 重新创建它" } ?? "创建无头 Service " + subdomain)"),
+          evidence: [.yaml(owner, shows: "\(field): \(subdomain)")]
         ).owned(by: .init(owner))
       ]
     }
-    guard let service = local.first(where: { $0.name == domain ?? host }) ?? named.first else {
-      if let parent, namedNamespace != parent.name {
+    guard
+      let service = localServices.first(where: { $0.name == subdomain ?? host }) ?? namesakes.first
+    else {
+      // No Service has the name. If the second label is a Service rather than a namespace, the pod
+      // is what is missing.
+      if let parentService, namedNamespace != parentService.name {
         return [
           Reason(
             subject, .missing(.address(name), namedBy: targetSetting),
             Text(
-              "No pod has hostname \(host) and subdomain \(parent.name), so \(parent.title) has no such DNS name",
-              "没有 Pod 的 hostname 是 \(host) 且 subdomain 是 \(parent.name)，因此 \(parent.title) 下没有该 DNS 名称"
+              "No pod has hostname \(host) and subdomain \(parentService.name), so \(parentService.title) has no such DNS name",
+              "没有 Pod 的 hostname 是 \(host) 且 subdomain 是 \(parentService.name)，因此 \(parentService.title) 下没有该 DNS 名称"
             ),
             fix: Text(
-              "Use the name \(parent.name), or that of an existing pod of its StatefulSet",
-              "改用名称 \(parent.name)，或其 StatefulSet 中现有 Pod 的名称"),
+              "Use the name \(parentService.name), or that of an existing pod of its StatefulSet",
+              "改用名称 \(parentService.name)，或其 StatefulSet 中现有 Pod 的名称"),
             evidence: [.kubectl("get pods", in: namespace)]
           ).owned(by: client)
-        ].map { $0.blocked(by: .object(kind: Catalog.statefulSets, parent.key)) }
+        ].map { $0.blocked(by: .object(kind: Catalog.statefulSets, parentService.key)) }
       }
-      guard namedNamespace != nil || labels.count == 1 || labels.contains("svc") else { return [] }
-      if let reason = impossibleName(host, among: local.map(\.name), in: namespace) {
+      // Suggest creating a Service only if the name has the form of a cluster name.
+      guard namedNamespace != nil || dnsLabels.count == 1 || dnsLabels.contains("svc") else {
+        return []
+      }
+      if let reason = impossibleName(host, among: localServices.map(\.name), in: namespace) {
         return [reason]
       }
       var missing: Reason = .missing(
         Service.resource, ObjectKey(namespace, host),
         among: world.api.store.tables[Catalog.services], for: sender, subject, field: nil,
         verb: Text("looks up the name of", "查询的名称对应"))
-      let names: [String] = local.map(\.name).filter { $0 != "kubernetes" }
+      let names: [String] = localServices.map(\.name).filter { $0 != "kubernetes" }
       let start: Text =
         names.isEmpty
         ? Text("Create", "创建")
@@ -144,9 +165,11 @@ extension RequestReasons {
         "\(start.chinese) Service \(host)；Pod 和 Deployment 本身没有 DNS 名称")
       return [missing]
     }
+    // The Service exists. Either the pod asked the wrong DNS server, the right name has no address,
+    // or the search domains did not lead to the right name.
     if let found = resolverCauses { return found }
     let full: String =
-      "\(host).\(domain.map { $0 + "." } ?? "")\(service.namespace).svc.cluster.local"
+      "\(host).\(subdomain.map { $0 + "." } ?? "")\(service.namespace).svc.cluster.local"
     let searched: [String] = ["", ".svc.cluster.local", ".\(pod.namespace).svc.cluster.local"]
     let queries: [String] =
       request.stages.queries.isEmpty ? searched.map { name + $0 } : request.stages.queries
@@ -166,10 +189,10 @@ extension RequestReasons {
         ]
       }
       let sentence = Text("DNS has no address for \(full)", "DNS 中没有 \(full) 的地址")
-      let records: [any Record] = [member as (any Record)?, service].compactMap { $0 }
+      let records: [any Record] = [namedPod as (any Record)?, service].compactMap { $0 }
       return [
         Reason(subject, .symptom, sentence).because(
-          member == nil ? world.reason(of: service, nil, hasFailed: true) : nil
+          namedPod == nil ? world.reason(of: service, nil, hasFailed: true) : nil
         ).blocked(by: records.map { .init($0) })
       ]
     }
@@ -181,7 +204,7 @@ extension RequestReasons {
           "\(service.title) 位于命名空间 \(service.namespace)，因此名称是 \(full)，但 \(sender) 查询的是 \(queries.first ?? name)"
         ), fix: Text("Use the name \(full)", "改用名称 \(full)"),
         evidence: [Evidence("kubectl get service -A", shows: service.namespace)]
-          + (namespace == service.namespace || local.contains { $0.name.hasPrefix(host) }
+          + (namespace == service.namespace || localServices.contains { $0.name.hasPrefix(host) }
             ? []
             : [Evidence.kubectl("get service -o name", in: namespace).lacking("service/" + host)])
       ).owned(by: client)
@@ -230,6 +253,7 @@ extension RequestReasons {
     let pods: [Object<Pod>] = investigation.all(Pod.self).filter { !$0.spec.hostNetwork }
     let pod: Object<Pod>? = pods.first { $0.status.podIP == address && !$0.body.isTerminal }
     let target: (any Record)? = service?.spec.clusterIP == address ? service : pod
+    // The sender is outside the cluster, where cluster and pod IPs are not routed.
     if let target, world.kubelets[machine] == nil { return unreachable(target, address) }
     if let service { return causes(at: service, port, "TCP") }
     // The pod that refused may be behind a port-forward or a hostPort.
@@ -239,41 +263,49 @@ extension RequestReasons {
       return listenerCauses(in: pod, port)
     }
     guard request.stages.failure == .connection(.connectionRefused) else { return networkCauses() }
+    // The connection was refused. Look for a Service that uses this port number in any role.
     let candidates = services.filter { $0.namespace != "kube-system" && $0.name != "kubernetes" }
       .flatMap { service in service.spec.ports.map { (service, $0) } }
     let matches = candidates.filter {
       [$1.port, $1.nodePort].contains(Int32(port)) || $1.targetPort == .int(Int(port))
     }
+    // A pod refused. If it called localhost on the port of a Service that does not select it, it
+    // probably meant that Service.
     if let targetPod = isLocal ? request.pod : pod {
-      guard isLocal, let (other, _) = matches.first,
+      guard isLocal, let (meantService, _) = matches.first,
         !world.listeningPorts(of: targetPod).contains(port),
-        other.spec.selector.contains(where: { targetPod.metadata.labels[$0.key] != $0.value })
+        meantService.spec.selector.contains(where: { targetPod.metadata.labels[$0.key] != $0.value }
+        )
       else { return listenerCauses(in: targetPod, port) }
-      let listing = Evidence("kubectl get service -A", shows: other.name)
-      return localhost(instead: "\(other.name).\(other.namespace)", [listing])
+      let listing = Evidence("kubectl get service -A", shows: meantService.name)
+      return localhost(instead: "\(meantService.name).\(meantService.namespace)", [listing])
     }
+    // What remains is an attempt to enter the cluster through localhost or a node.
     guard isLocal || node != nil else { return [] }
     let ingress = [80, 443].contains(port) ? investigation.all(Ingress.self).first : nil
     if let reason = ingress.flatMap(investigation.rejection) { return [reason] }
     // An unknown port in the node port range is probably a guess at some Service's node port.
     let isGuess: Bool = matches.isEmpty && (30000...32767).contains(port)
     let exposed = (isGuess ? candidates : matches).filter { $1.nodePort != 0 }
+    // For a web port in a cluster with an Ingress, prefer the ingress controller's Service.
     let entrance = exposed.first { ingress != nil && $0.0.name.contains("ingress") }
     guard
-      let (other, servicePort) = entrance ?? exposed.first ?? (ingress == nil ? matches.first : nil)
+      let (meantService, servicePort) = entrance ?? exposed.first
+        ?? (ingress == nil ? matches.first : nil)
     else { return [] }
     guard servicePort.nodePort != 0 else {
-      return unreachable(other, "\(other.name):\(servicePort.port)")
+      return unreachable(meantService, "\(meantService.name):\(servicePort.port)")
     }
     let host: String = world.kubelets[node ?? world.kubelets.names.first ?? ""]?.address ?? ""
     return [
       Reason(
         subject, .mismatch(.port(Int(port)), wanted: "\(port)", found: "\(servicePort.nodePort)"),
         Text(
-          "Nothing listens on \(name):\(port); from outside, \(other.title) is at a node's address and nodePort \(servicePort.nodePort)",
-          "\(name):\(port) 上没有程序监听；从外部访问 \(other.title) 要用节点的地址和 nodePort \(servicePort.nodePort)"),
+          "Nothing listens on \(name):\(port); from outside, \(meantService.title) is at a node's address and nodePort \(servicePort.nodePort)",
+          "\(name):\(port) 上没有程序监听；从外部访问 \(meantService.title) 要用节点的地址和 nodePort \(servicePort.nodePort)"
+        ),
         fix: Text("Use \(host):\(servicePort.nodePort)", "改用 \(host):\(servicePort.nodePort)"),
-        evidence: [.yaml(other, shows: "nodePort: \(servicePort.nodePort)")])
+        evidence: [.yaml(meantService, shows: "nodePort: \(servicePort.nodePort)")])
     ]
   }
 
@@ -313,6 +345,7 @@ extension RequestReasons {
           evidence: [.describe(service, shows: address)])
       ]
     }
+    // kube-proxy drops packets in these two iptables chains when a Service has no usable endpoint.
     if case .rule(_, "KUBE-SERVICES")? = request.drop?.reason,
       service.spec.internalTrafficPolicy == "Local"
     {

@@ -2,8 +2,10 @@ import Cluster
 import Messages
 import Resources
 
-// Explains failures that involve a container's listening ports, or Docker's networks, names and
-// published ports.
+// Finds the cause of a failed request for `why`, in a container's listening ports or in Docker's
+// networks, names and published ports. `name`, `address` and `port` are what the client asked for,
+// `sender` is its display name, and `machine` is its host. A `Place` identifies a machine or a
+// container. In `.mismatch`, `wanted` is what was asked for and `found` is what exists.
 extension RequestReasons {
   /// Explains why no server accepted a connection on `port`. `places` are the containers that share
   /// the target's network namespace.
@@ -21,6 +23,8 @@ extension RequestReasons {
       : Text(
         "Give it a healthcheck and use depends_on with condition: service_healthy, or retry",
         "为它添加 healthcheck，并在 depends_on 中设置 condition: service_healthy；或者让客户端重试")
+    // In order: the server is still starting, is bound to loopback, started too late, or uses
+    // another port.
     if servers.contains(where: { $0.initialization?.ports.contains(port) == true }) {
       return [
         Reason(
@@ -108,6 +112,7 @@ extension RequestReasons {
     }
   }
 
+  /// The networks that a container uses. No container means the machine itself, on `host`.
   private func networks(of container: DockerContainer?) -> [String] {
     guard let owner = container.flatMap({ engine?.networkOwner(of: $0) }) else { return ["host"] }
     return owner.endpoints.isEmpty ? [owner.createOptions.network] : owner.endpoints.map(\.network)
@@ -132,9 +137,11 @@ extension RequestReasons {
     }
     let senderNetworks: [String] = networks(of: request.container)
     let targetNetworks: [String] = networks(of: target)
+    // Docker's DNS resolves container names only on user-defined networks.
     let shared = senderNetworks.filter {
       targetNetworks.contains($0) && !(byName && ["bridge", "host"].contains($0))
     }
+    // The host can reach any container by address.
     guard shared.isEmpty, byName || senderNetworks != ["host"] else { return nil }
     let names = [senderNetworks[0], targetNetworks[0]].map {
       $0 == "bridge" ? "the default bridge" : "network " + $0
@@ -214,9 +221,11 @@ extension RequestReasons {
     guard request.stages.address?.isLoopback == true,
       request.stages.failure == .connection(.connectionRefused)
     else { return nil }
+    // localhost refused. The intended container publishes this port, or else listens on it.
     let intended: DockerContainer? =
       containers.first { $0.createOptions.ports.contains { $0.host == port } }
       ?? containers.first { ports(of: $0).contains(port) }
+    // In a container with its own network namespace, localhost is that container.
     if networks(of: request.container) != ["host"] {
       guard let intended, intended.id != request.container?.id else {
         return listenerCauses(at: [request.place], port)

@@ -3,7 +3,9 @@ import Files
 import Messages
 import Servers
 
-// Compares the file that a web server could not serve with its container's files.
+// Explains, for `why`, a file that a web server could not serve, by comparing it with the files of
+// the server's container (`place`). `request.decision` records how nginx routed the request, and is
+// nil for other servers.
 extension RequestReasons {
   /// Explains a file that a web server did not find. `index` is the index file name that it
   /// appended to `path`, if any.
@@ -17,6 +19,7 @@ extension RequestReasons {
     }
     guard existingAncestor != file else { return nil }
     let server: Text = serverName(at: place)
+    // The file exists without the location's prefix, so `root` was written where `alias` was meant.
     if let decision = request.decision, let root = decision.root, root.name == "root",
       let folder = root.arguments.first,
       decision.match == .prefix, let prefix = decision.location?.name, prefix.count > 1,
@@ -40,6 +43,7 @@ extension RequestReasons {
     var fix = Text(
       "Add \(file), or correct the URL, the volume mount or the server's root",
       "添加 \(file)，或改正 URL、卷的挂载或服务器的根目录")
+    // A path without an extension beside index.html suggests a single-page application.
     if request.decision != nil, names.contains("index.html"),
       !FilePath.split(file).name.contains(".")
     {

@@ -3,10 +3,14 @@ import Machines
 import Messages
 import Resources
 
+// Explains, for `why`, a failed request to localhost by the state of a `kubectl port-forward`.
+// `port` is the port that the client used, and `machine` is its host.
 extension RequestReasons {
   /// Nil unless the request was meant for a `kubectl port-forward`.
   var forwardCauses: [Reason]? {
     let all: [PortForward] = world.portForwards.filter { $0.place == request.place }
+    // Match a forward by its local port, or by its remote port in case the two were confused. A
+    // Docker container that publishes the port is the likelier target.
     guard request.stages.address?.isLoopback == true,
       let forward = all.last(where: { $0.local == port })
         ?? all.last(where: { $0.state == .running && $0.remote == port }),

@@ -2,6 +2,10 @@ import Cluster
 import Machines
 import Wire
 
+// Explains, for `why`, a failed request in a network that the learner built with `ip netns` and `ip
+// link`. The fabric is the simulated network of all machines, and a laboratory machine is a plain
+// Linux host for such exercises. A `MissingPiece` is the first thing that the path lacks, such as a
+// link, an address or a route.
 extension RequestReasons {
   /// Nil unless the request starts or ends in a network that was built by hand.
   var handBuiltCauses: [Reason]? {

@@ -4,8 +4,11 @@ import Machines
 import Messages
 import Servers
 
-// Explains the last stage of a request: the server's response, checked against the server's current
-// state.
+// Finds the cause, for `why`, of a request that reached a server. The server leaves two records on
+// the request: `refusal` is why it rejected it, and `decision` is how nginx routed it. A
+// `ControllerDecision` restates that routing in terms of an Ingress or Gateway route, and an
+// account (`ContainerAccount`) is the collected facts about one container. A `Place` identifies a
+// machine or a container.
 extension RequestReasons {
   /// This many redirects in a row are a loop.
   private static let redirectLoopLength: Int = 10
@@ -38,7 +41,10 @@ extension RequestReasons {
     guard let (place, port) = request.server else {
       return request.stages.status.map { _ in upstreamReasons }
     }
+    // A response from a server that has since changed says nothing about the present.
     guard isCurrent || request.stages.failure != nil else { return [] }
+    // Try the most specific explanation first: a database, an ingress controller, a file that was
+    // not loaded, the recorded refusal, and then nginx's routing.
     if let database = world.servers(at: place).first(where: { $0.serves(port) })?.server
       as? any DatabaseServer,
       let causes = DatabaseReasons(asker: self, place: place, catalog: database.catalog).causes
@@ -62,6 +68,7 @@ extension RequestReasons {
 
   /// Nil unless a redirect loops or leads to the wrong port.
   var redirectCauses: [Reason]? {
+    // If following a redirect failed, examine the request that received the redirect.
     let first: SentRequest =
       request.stages.failure == nil ? request : request.redirected.first ?? request
     guard let hop = first.hops.last(where: { $0.decision?.ownStatus != nil }),

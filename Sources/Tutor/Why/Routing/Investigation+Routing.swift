@@ -2,6 +2,9 @@ import Cluster
 import Messages
 import Resources
 
+// Collects the reasons that `why` gives for Services, Ingresses, Gateway routes and
+// NetworkPolicies. `hasFailed` is true if a request to the Service has actually failed. A request's
+// `hops` are the connections that it made through any proxies.
 extension Investigation {
   /// Why a Service, an Ingress, a route or a NetworkPolicy does not pass the traffic that it describes.
   func routingReasons(of record: any Record) -> [Reason] {
@@ -65,13 +68,16 @@ extension Investigation {
   /// Why the NetworkPolicies that exist did not block a connection that reached a pod.
   func policyAllowReasons(of request: SentRequest) -> [Reason] {
     let policies: [Object<NetworkPolicy>] = all(NetworkPolicy.self)
+    // Consider only a request from elsewhere to a pod, sent after the last change to any policy.
     guard !policies.isEmpty, let hop = request.hops.last, let (place, port) = hop.server,
       let peer = hop.peer, let pod = world.container(at: place)?.pod, hop.pod?.uid != pod.uid,
       policies.allSatisfy({ Int64($0.metadata.resourceVersion) ?? 0 <= request.revision })
     else { return [] }
+    // The policy that should have dropped it, checking ingress and then egress.
     let drop: Reason? = [false, true].lazy.compactMap {
       world.api.store.policyDrop(from: "\(peer)", to: pod.status.podIP, port, "TCP", isEgress: $0)
     }.first
+    // If there is none, blame a selector that matches no pod, or name the rules that allowed it.
     guard let policy = drop.flatMap({ record(of: $0.subject) }) as? Object<NetworkPolicy> else {
       let typos: [Reason] = policies.filter {
         $0.namespace == pod.namespace && world.api.store.pods(of: $0).isEmpty
@@ -80,6 +86,7 @@ extension Investigation {
       return pod.spec.hostNetwork
         ? [] : world.api.store.policyAdmissions(from: "\(peer)", to: pod, port)
     }
+    // A policy forbids it, so either nothing enforces the policy or this path is exempt.
     let unenforced: Reason = effect(of: policy)
     if unenforced.severity == .fault { return [unenforced] }
     let isFromNode: Bool =

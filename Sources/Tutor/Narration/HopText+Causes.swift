@@ -2,6 +2,8 @@ import Machines
 import Messages
 import Wire
 
+// The sentences that `why` prints during a packet trace. A `Hop` is one forwarding decision, such
+// as a route lookup, and `frame` is the packet as seen on one interface.
 extension HopText {
   /// A decision as a whole sentence, for `why`.
   static func cause(_ hop: Hop, of frame: FrameObservation, _ language: Language) -> String {

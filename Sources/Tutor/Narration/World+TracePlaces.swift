@@ -2,6 +2,9 @@ import Cluster
 import Machines
 import Messages
 
+// Resolves the names that a learner types as the ends of a packet trace. A `Place` identifies a
+// machine or a container. The fabric is the simulated network, which `materializeNetwork` builds on
+// first use.
 extension World {
   /// Resolves a typed name to a machine, pod or Docker container. `problem` is the error message to
   /// show if `place` is nil, and is meaningless otherwise.

@@ -49,6 +49,7 @@ package struct CauseFinder {
     var steps: [VisibleChange] =
       (change ?? index.changes(in: entry, reader).main).map { [$0] } ?? []
     causes.reason = steps.first.flatMap(reason(for:))
+    // A kube-proxy rule follows from the endpoint change in the same event.
     if let rule = change, rule.isRule, let endpoint = index.changes(in: entry, reader).main {
       steps.append(endpoint)
     }
@@ -74,6 +75,8 @@ package struct CauseFinder {
         entry = next
         continue
       }
+      // Decide whether the link to `next` is a real cause. It is not if that event concerns
+      // something else, or if a preemption, a periodic timer or a probe led to `later`.
       var isDetour: Bool = earlier.map { !isRelated($0, later) } ?? false
       if preemptor(behind: later) != nil { isDetour = true }
       if case .wake(_, let wake) = entry.signal.body, Self.periodicWakes.contains(wake) {
@@ -212,6 +215,8 @@ package struct CauseFinder {
       let losses: [VisibleChange.Kind] = [
         .terminating, .evicted, .deleted, .released, .completed, .labeled,
       ]
+      // A pod is created after a sibling is lost or becomes ready, and is terminated after any
+      // sibling's change but its termination. A released or relabeled pod may have left its owner.
       let isCause: Bool =
         later.kind == .created
         ? losses.contains(earlier.kind) || earlier.kind == .ready

@@ -4,7 +4,9 @@ import Messages
 import Timeline
 import Typography
 
-// Changes outside the API server: faults, system services, network edits, etcd's leader and Docker.
+// Describes changes outside the API server as `VisibleChange`s, the one-sentence entries that the
+// `changes`, `forward` and `why` commands show. An `Injection` is an input from the learner, such
+// as a fault. An `Occurrence` is a journal record of what a system service, etcd or Docker did.
 extension ChangeReader {
   /// Returns the change that reports an injected fault, or nil for any other injection.
   package static func change(of injection: Injection) -> VisibleChange? {
@@ -118,7 +120,7 @@ extension ChangeReader {
         .created, "creates container \(name) from \(image)", "用镜像 \(image) 创建容器 \(name)",
         .container(name, host: host)
       ).map { $0.because(recreation?.sentence) }
-    case .containerStarted(let name, 0):
+    case .containerStarted(let name, restarts: 0):
       return change(
         .started, "starts container \(name)", "启动容器 \(name)", .container(name, host: host))
     case .containerStarted(let name, let count):
@@ -162,11 +164,11 @@ extension ChangeReader {
       return change(.pulled, "pulls image \(name)", "拉取镜像 \(name)", .image(name, host: host))
     case .imagePushed(let name):
       return change(.pushed, "pushes image \(name)", "推送镜像 \(name)", .image(name, host: host))
-    case .imageTagged(let name, true):
+    case .imageTagged(let name, isBuilt: true):
       return change(
         .built, "exports the layers as image \(name)", "将各层导出为镜像 \(name)", .image(name, host: host),
         by: "BuildKit")
-    case .imageTagged(let name, false):
+    case .imageTagged(let name, isBuilt: false):
       return change(.tagged, "tags an image \(name)", "为镜像添加标签 \(name)", .image(name, host: host))
     case .imageUntagged(let name):
       return change(.deleted, "removes image \(name)", "删除镜像 \(name)", .image(name, host: host))
@@ -188,6 +190,7 @@ extension ChangeReader {
         exists ? .created : .deleted, "\(exists ? "creates" : "removes") network \(name)",
         "\(exists ? "创建" : "删除")网络 \(name)", .dockerNetwork(name, host: host))
     case .volume(let name, let exists):
+      // An anonymous volume's name is 64 hex digits.
       let short: Substring = name.prefix(name.count == 64 ? 12 : 64)
       return change(
         exists ? .created : .deleted, "\(exists ? "creates" : "removes") volume \(short)",

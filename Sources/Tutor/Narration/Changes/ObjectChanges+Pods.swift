@@ -2,7 +2,10 @@ import Cluster
 import Messages
 import Resources
 
-// Pod lifecycle changes, derived from the pod's spec and status.
+// Describes one write to a pod as `VisibleChange`s, the one-sentence entries that the `changes`,
+// `forward` and `why` commands show. `write` is the store's change, `entry` is the journal event
+// that made it, and `name` is the pod's display name. `change(…)` starts the sentence with `actor`,
+// the component that wrote.
 extension ObjectChanges {
   func pod(_ old: Object<Pod>, _ new: Object<Pod>) -> [VisibleChange] {
     let english: String = name.english

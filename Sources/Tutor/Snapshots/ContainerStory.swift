@@ -3,6 +3,8 @@ import Messages
 import Narration
 import Simulation
 
+// Answers `why CONTAINER` from history. `chain(to:)` lists what led to an event, as raw events if
+// `withEvents` is set, and the journal's occurrences record what the Docker engine did.
 extension Snapshot {
   /// Explains why a Docker container last started or exited.
   package func story(

@@ -5,7 +5,10 @@ import Resources
 import Simulation
 import Timeline
 
-// Explains the causes of a change, for `why` and for each stop of `forward` and `rewind`.
+// Explains the causes of a change, for `why` and for each step of `forward` and `rewind`. A
+// `VisibleChange` is a one-sentence description of something that happened. `CauseFinder` finds the
+// chain of changes behind it, `CauseIndex` caches that work, and `Reasoning` is the formatted
+// result. A silent node is one whose heartbeats stopped.
 extension Snapshot {
   /// The limits on the changes that a story lists, and on those that also show a reason.
   private static let changeLimit: Int = 8
@@ -70,6 +73,7 @@ extension Snapshot {
     let hidden = Set<Int>(changes.indices.dropFirst(3).filter { reasons[$0] == nil }.prefix(excess))
     var rows: [Reasoning.Row] = []
     for (index, change) in changes.enumerated() {
+      // Replace each run of hidden changes with one row; a run of one is simply shown.
       let count: Int = changes.indices[index...].prefix(while: hidden.contains).count
       if count > 0, hidden.contains(index - 1) { continue }
       let gap = Text("… \(count) more changes …", "……另有 \(count) 个变化……")
@@ -186,6 +190,7 @@ extension VisibleChange {
   /// them.
   fileprivate var significance: Int {
     if kind == .notReady, subject.objectKind == Catalog.nodes { return 100 }
+    // Least significant first. They rank from 2, above unlisted kinds (1) and injected faults (0).
     let ranks: [Kind] = [
       .created, .bound, .started, .deleted, .built, .ready, .endpointRemoved, .available, .adopted,
       .released, .address,

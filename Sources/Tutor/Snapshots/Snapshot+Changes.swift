@@ -16,7 +16,9 @@ package struct ChangeCursor: Sendable {
   let start: TimelinePosition
 }
 
-// Lists and describes visible changes.
+// Lists visible changes, the one-sentence descriptions of what happened, for the `changes`,
+// `forward` and `rewind` commands. `ChangeLog` holds those of the timeline's current branch,
+// grouped by the command that they follow.
 extension Snapshot {
   /// The visible changes of this branch, and how many of them have happened.
   package var changes: (log: ChangeLog, count: Int) {
@@ -127,6 +129,7 @@ extension Snapshot {
       let isBetween: Bool = log.command(ofChange: count)?.changes.lowerBound == count
       return log.command(ofChange: isBetween ? count : count - 1)
     }
+    // Skip commands that had no changes and turn out to be read-only when tried again.
     var past: Timeline = timeline
     for command in log.commands.reversed() where command.before < timeline.position {
       guard command.changes.isEmpty, case .line(let line, let context)? = command.injection else {

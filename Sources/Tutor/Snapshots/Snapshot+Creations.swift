@@ -3,6 +3,9 @@ import Narration
 import Resources
 import Timeline
 
+// Finds what is new between two snapshots of a session, so that pictures can include it. API
+// objects come from the store's history, and Docker's things from the journal's occurrences.
+// `continues` is true if this snapshot follows the earlier one in the same history.
 extension Snapshot {
   /// Everything that was created since an earlier state of the session, as far as the store's
   /// history goes back.
@@ -32,7 +35,8 @@ extension Snapshot {
     let byLearner: [VisibleChange.Subject] = created.filter { subject in
       switch subject {
       case .object(let kind, let key): world.api.store.get(kind, key)?.isAutomatic == false
-      // A container's card names its image, and `docker run` may add an anonymous volume.
+      // A container's card names its image, and `docker run` may add an anonymous volume,
+      // whose name has 64 characters.
       case .image: !hasContainer
       case .volume(let name, _): name.count < 64
       default: true

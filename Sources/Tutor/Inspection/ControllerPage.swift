@@ -3,6 +3,8 @@ import Messages
 import Simulation
 import Snapshots
 
+// The output of `inspect CONTROLLER`. A controller's actions are the notes that it left on the
+// journal events in which it processed its work queue (`.wake(_, .work)`).
 extension Snapshot {
   /// The state, work queue and latest actions of one controller in a controller manager; nil for any other name.
   func controllerPage(named name: String) -> String? {

@@ -105,6 +105,9 @@ extension ClusterScene {
   }
 }
 
+// Computes the details panel of the web view. A thing is one box in a scene (a `Panorama`), with an
+// ID such as `Pod default/web`. Machinery is the things that are not API objects. In a laboratory,
+// a networking world without a cluster, every thing is machinery.
 extension Snapshot {
   /// The details of a thing in the cluster or objects scene; nil when there is no such thing.
   package func details(of id: String, since earlier: Snapshot?, _ cache: inout DetailsCache)

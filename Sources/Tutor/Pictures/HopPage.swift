@@ -5,6 +5,10 @@ import Snapshots
 import Wire
 
 /// The picture of a trace at its current hop: the path, the decisions and the headers.
+///
+/// A `TraceWalk` has a step for each frame that the `trace` command saw at an interface, and
+/// `position` is the current step. A frame's own `hops` are the decisions, such as route lookups,
+/// since the previous step.
 package struct HopPage {
   private let walk: TraceWalk
   private let snapshot: Snapshot

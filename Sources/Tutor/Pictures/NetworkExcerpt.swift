@@ -6,6 +6,9 @@ import Store
 import Tree
 
 /// The part of a network that fits in a picture: a few machines with a few namespaces each.
+///
+/// The `Fabric` is the whole simulated Linux network. Each of its machines has a root network
+/// namespace, and *guest* namespaces for pods, containers and `ip netns`.
 struct NetworkExcerpt {
   private static let machineLimit: Int = 6
   private static let namespaceLimit: Int = 4

@@ -5,7 +5,10 @@ import Snapshots
 import Timeline
 import Why
 
-// The page that `forward` and `rewind` print.
+// The page that `forward` and `rewind` print when they stop at a visible change, such as a pod
+// becoming ready. The cursor's `count` is the number of changes in its `log` that have been passed.
+// A `Choice` explains a component's decision between alternatives, such as the scheduler's.
+// `focus.framing` is set if a lesson has chosen what the picture shows.
 extension Snapshot {
   /// Returns the page for a stop. It is the same whether `forward` or `rewind` reached the stop.
   package func page(at cursor: ChangeCursor) -> TintedText {

@@ -7,7 +7,9 @@ import Snapshots
 import Store
 import Tree
 
-// The Packet scene of the live view.
+// The live view's picture of the network, as JSON. `fabric` is the simulated Linux network, which a
+// world builds lazily. `traceWalk` is the packet that the learner is stepping through, and
+// `listedTrace` is the one that `trace --list` last printed.
 extension Snapshot {
   /// The maximum number of nodes and pods for which a network is built just to draw it.
   private static let drawnNetworkLimit: Int = 1000

@@ -3,12 +3,16 @@ import Resources
 import Snapshots
 import Why
 
+// Draws the answer of `why` for the picture subject `cause`. `Illustrator` builds a picture's cards
+// (one box for each thing) from `snapshot`, and its `framing` selects the details on them. An
+// answer is a chain of reasons, each about a subject such as an object or a container.
 extension Illustrator {
   /// Returns the cards on the chain of a `why` answer, from the symptom to the root cause.
   func causeCards(to question: [String]) -> [Card] {
     guard !snapshot.hidesCauses, let answer = snapshot.answer(to: question), answer.isCause
     else { return [] }
     var illustrator: Illustrator = self
+    // Show the details that the root cause is about, such as labels for a wrong selector.
     illustrator.framing.facts.formUnion(answer.root.rule.settings.compactMap(\.fact))
     if case .container = answer.root.subject { illustrator.framing.facts.insert(.containers) }
     var path: [Card] = []

@@ -6,7 +6,10 @@ import Resources
 import Snapshots
 import Tree
 
-// Facts that a card shows only if the framing asks for them.
+// Optional details on the cards of a picture. A card is the box of one thing, and `note` adds a
+// line to it. `wants` tells whether the picture asks for a detail, as `picture pod/web logs` does.
+// `world` is the state being drawn. It is older than `snapshot.world` if `revision`, its store
+// revision, is lower.
 extension Illustrator {
   func addDetails(of record: any Record, to card: inout Card) {
     if wants(.versions) { addVersions(of: record, to: &card) }
@@ -118,7 +121,8 @@ extension Illustrator {
     }
   }
 
-  /// The sandbox that holds a pod's network namespace, with its veth pair.
+  /// The sandbox that holds a pod's network namespace, with its veth pair. The simulated Linux
+  /// network (`fabric`) is built lazily, so this builds it in a copy of the world.
   func sandboxCards(of pod: Object<Pod>) -> [Card] {
     guard let worker = world.kubelets[pod.spec.nodeName]?.worker(pod.runtimeUID), worker.hasSandbox
     else { return [] }
@@ -137,6 +141,7 @@ extension Illustrator {
     return [card]
   }
 
+  /// The subnets that flannel on a node knows, each with its next hop. At most seven are listed.
   func flannelRoutes(on node: String) -> [Card.Fact] {
     var copy: World = world
     copy.materializeNetwork()

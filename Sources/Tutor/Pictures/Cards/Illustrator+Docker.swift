@@ -4,7 +4,9 @@ import Messages
 import Narration
 import Snapshots
 
-// Docker's hosts, containers, images, networks and volumes.
+// Builds the cards (the boxes of a picture) for Docker's hosts, containers, images, networks and
+// volumes. A `Framing.Subject` is something that the picture asks for, such as `container/db`. A
+// `VisibleChange.Subject` is the thing that an event changed. A card's `parts` are drawn inside it.
 extension Illustrator {
   func dockerCards(named subject: Framing.Subject) -> [Card] {
     guard !subject.kind.hasPrefix("host") else {
@@ -36,6 +38,7 @@ extension Illustrator {
       return [card]
     default: return []
     }
+    // A changed container is shown with the other containers of its host.
     let all: [Card] = world.dockers.filter { $0.host == host }
       .flatMap { cards(kind, in: $0) { kind == "container" || $0 == subject.name } }
     let id: String = id(of: subject)
@@ -140,6 +143,8 @@ extension Illustrator {
   /// card.
   private func layers(of image: DockerImage, steps: [BuildStep] = []) -> [Card] {
     let all = image.layers.filter { !$0.isEmpty }
+    // A layer's `origin` is set only if it was built here, so the leading layers without one are
+    // the base image's.
     var steps: [BuildStep] = all.allSatisfy(\.origin.isEmpty) ? [] : steps
     let base = all.prefix(all.firstIndex { !$0.origin.isEmpty } ?? 0)
     let from = "FROM " + FamiliarName.text(image.base)
@@ -162,9 +167,10 @@ extension Illustrator {
 
   /// The steps of the last stage of a recent build with this tag.
   private func lastBuild(_ tag: String) -> [BuildStep] {
+    // Search backward for the tagging, and then for the build stage that precedes it.
     var isFound: Bool = false
     for item in world.journal.occurrences.suffix(2_000).reversed() {
-      if case .docker(.imageTagged(tag, true), _) = item.occurrence { isFound = true }
+      if case .docker(.imageTagged(tag, isBuilt: true), _) = item.occurrence { isFound = true }
       if isFound, case .docker(.stageBuilt(let steps), _) = item.occurrence { return steps }
     }
     return []

@@ -3,6 +3,9 @@ import Narration
 import Resources
 import Snapshots
 
+// Draws the picture subject `etcd`. A card is the box of one thing: its `parts` are drawn inside
+// it, and its `children` at the end of arrows. `revision` is the store revision being drawn, and
+// `subject` is the thing whose change the picture highlights.
 extension Illustrator {
   /// Returns a card for etcd with its members, its keys (latest write first) and their watchers.
   ///
@@ -28,6 +31,7 @@ extension Illustrator {
       let old = keys[name] ?? (sceneID(of: change.record), change.revision, 0, 0)
       keys[name] = (old.id, old.first, change.revision, change.new == nil ? 0 : old.count + 1)
     }
+    // A deleted key is shown only if its deletion is the highlighted change.
     let all = keys.filter { $0.value.count > 0 || $0.value.id == subject.map(id(of:)) }
       .sorted { ($0.value.last, $0.key) > ($1.value.last, $1.key) }
     let keyLimit: Int = word == nil ? 3 : .max
@@ -41,6 +45,7 @@ extension Illustrator {
       card.tag(["create_revision \(key.first)", "mod_revision \(key.last)", "version \(key.count)"])
       return card
     }
+    // If the keys are of one kind, add the components that watch it through the API server.
     if let kind = folders.firstIndex(where: { (prefix + "/").hasPrefix($0) }) {
       var server = Card("", "kube-apiserver", id: "Component kube-apiserver").reached(by: "watch")
       let kubelet: [Component] = world.kubelets.names.suffix(1).map { .kubelet($0) }

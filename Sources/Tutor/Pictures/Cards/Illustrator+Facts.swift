@@ -7,7 +7,10 @@ import Tree
 import Typography
 import Why
 
-// The card of one API object: its state, and the facts that the framing asks for.
+// Builds the card of one API object: the box in a picture that shows its name, state and *facts*
+// (detail lines). The `framing` holds the picture's subjects and the facts that it asks for. If the
+// picture highlights a change, `change` is its kind, and `current` and `previous` are the object
+// after and before it. `snapshot.hidesCauses` is set while the learner must find a fault unaided.
 extension Illustrator {
   /// True if a card should show a fact: the framing names it, or the framing names no facts and
   /// `isSuggested` is true.
@@ -62,10 +65,12 @@ extension Illustrator {
   /// Returns an object's selector if it has one, and otherwise its labels, each marked by whether
   /// it matches the picture's selector.
   private func labels(of record: any Record) -> [Card.Fact] {
+    // `typedSelector` is the `-l` selector of the last command.
     let rules: [LabelRequirement] =
       (typedSelector ?? selecting(record)?.podSelector)?.requirements ?? []
     let hash: String = "pod-template-hash"
     let hidden: [String] = rules.contains { $0.key == hash } ? [] : [hash]
+    // An object that was just relabeled shows its labels even if it has a selector.
     if let selector = record.podSelector, change != .labeled || !isSubject(record) {
       let text: String = selector.isEmpty ? say("all pods", "所有 Pod") : selector.text
       return selector.requirements.contains { hidden.contains($0.key) }
@@ -96,6 +101,8 @@ extension Illustrator {
     return (nearest + named + changed.compactMap { $0 }).first { $0.podSelector != nil }
   }
 
+  /// True if the network plugin enforces policies for a ready pod that this one selects, or for any
+  /// pod if it selects none.
   private func isEnforced(_ policy: Object<NetworkPolicy>) -> Bool {
     let selected: [Object<Pod>] = world.api.store.pods(of: policy).filter(\.isReady)
     return selected.isEmpty

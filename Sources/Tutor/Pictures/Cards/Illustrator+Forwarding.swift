@@ -3,6 +3,9 @@ import Narration
 import Resources
 import Snapshots
 
+// Builds the cards (the boxes of a picture) for the subjects `rules/SERVICE` and `balancer`.
+// `fabric` is the simulated Linux network, and a `space` is one of its network namespaces.
+// `limited` shortens a long list of cards, and ends it with a count whose `kind` is empty.
 extension Illustrator {
   /// The targets of each node's iptables rules for a Service, read in a copy of the world.
   func ruleCards(named subject: Framing.Subject) -> [Card] {

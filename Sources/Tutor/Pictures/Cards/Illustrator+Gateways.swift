@@ -3,7 +3,9 @@ import Narration
 import Resources
 import Tree
 
-// A Gateway's listeners, and the routes that name it.
+// Builds the cards (the boxes of a picture) for a Gateway's listeners and for the routes that name
+// it. `snapshot.hidesCauses` is set while the learner must find a fault unaided, so failed
+// conditions are then not marked.
 extension Illustrator {
   /// Empty for any object other than a Gateway.
   func listenerCards(of gateway: any Record) -> [Card] {

@@ -4,10 +4,16 @@ import Resources
 import Snapshots
 import Tree
 
-// Merges the card trees into one graph for the web page, and adds the links that cross trees.
+// Builds the web page's picture. A card is the box of one thing, with an ID such as `Pod
+// default/web`. The other extensions produce trees of cards. This one merges them into a
+// `CardGraph`, nests cards in their `holders` (such as a pod in its node), and adds the links that
+// cross trees. A *backdrop* card is only context. `framing` lists what the picture asks for, and
+// `subject` is the thing whose change it highlights.
 extension Illustrator {
   package var graph: CardGraph {
     var graph = CardGraph()
+    // Add the picture's own cards. `cards` would add a packet's path or recent workloads to
+    // `namedCards`, which the page does not need.
     let requests: [Card] = addsTraffic && !framing.namesTraffic ? cards(of: traffic ?? []) : []
     var isHop: Bool = false
     if case .packet = subject { isHop = true }
@@ -15,6 +21,7 @@ extension Illustrator {
     for card in goalCards + (isHop || isUnframed ? namedCards : cards) + requests {
       graph.add(card)
     }
+    // Add the backdrop, and mark the places that a highlighted packet passes.
     addStage(to: &graph)
     if let subject, isHop {
       let names: [String] = snapshot.sceneNames(of: subject)
@@ -22,6 +29,7 @@ extension Illustrator {
         graph.cards[id]?.isMarked = true
       }
     }
+    // Nest cards in the card that they name as their container. An image brings its host along.
     for id in graph.order where graph.holders[id] == nil {
       guard let home = graph.cards[id]?.enclosingID else { continue }
       if id.hasPrefix("Image "), graph.cards[home] == nil {
@@ -31,6 +39,8 @@ extension Illustrator {
       }
       if graph.cards[home] != nil { graph.nest(id, in: home) }
     }
+    // Link the API objects. A card with its own icon, such as an etcd key, only borrows an object's
+    // ID.
     let records: [any Record] = graph.order.filter { graph.cards[$0]?.iconOverride == nil }
       .compactMap(
         record(withID:))
@@ -39,11 +49,13 @@ extension Illustrator {
       let id: String = sceneID(of: service)
       graph.cards[id] = graph.cards[id].map { namingProblem(of: service, on: $0) }
     }
+    // Group cards by namespace and machine.
     for record in records { placeInNamespace(record, &graph) }
     placeComponents(&graph)
     joinComponents(&graph)
     graph.demoteIdleEndpoints()
     for id in graph.order {
+      // Drop a detail that only repeats the name of the enclosing card, such as a pod's node.
       guard let holder = graph.holders[id], let name = graph.cards[holder]?.name else { continue }
       graph.cards[id]?.facts.removeAll { $0.label.isEmpty && $0.text == name }
     }
@@ -75,6 +87,7 @@ extension Illustrator {
     of record: any Record, among records: [any Record], to graph: inout CardGraph
   ) {
     let id: String = sceneID(of: record)
+    // Link to the owner, or else to the owner's owner, as for a pod whose ReplicaSet is not drawn.
     let lineage: [String] = [
       record.metadata.controller?.uid, owner(of: record)?.metadata.controller?.uid,
     ].compactMap { $0 }
@@ -164,6 +177,7 @@ extension Illustrator {
     }
     for id in graph.order where id.hasPrefix("Component ") {
       let words: [String] = id.split { " @".contains($0) }.map(String.init)
+      // The ID has the form `Component NAME@MACHINE`.
       guard words.count > 2, let component = graph.cards[id] else { continue }
       let machine: String = words[2]
       // A machine card with a role and no health is only a hop on a request's path.

@@ -5,7 +5,11 @@ import Snapshots
 import Tree
 import Why
 
-// Follows the references between API objects.
+// Follows the references between API objects, to draw an object with its neighbors. A card is the
+// box of one thing in a picture, and its `children` are at the end of arrows from it. `family`
+// builds a tree of owners and dependents. `wants` tells whether the picture asks for a detail,
+// where `.plain` asks for as few as possible. A `kind` of type `Int` is an index into the API
+// server's types.
 extension Illustrator {
   /// Returns an object's card together with its owners, dependents or targets.
   func cards(around record: any Record, kind: Int) -> [Card] {
@@ -26,6 +30,7 @@ extension Illustrator {
           self.card(of: $0).reached(by: "", .selects)
         }
       }
+      // Also show the pods that do not match, so that their labels can be compared.
       if wants(.labels) {
         return [card] + cards(of: pods.filter { !matches($0) }) { self.card(of: $0) }
       }
@@ -98,6 +103,7 @@ extension Illustrator {
       }
     }
     links.append((say("default", "默认"), spec.text(".defaultBackend.service.name"), nil))
+    // A route that no controller serves gets plain links instead of routing arrows.
     let isServed: Bool = Investigation(snapshot).rejection(of: route) == nil
     return limited(links.filter { !$0.service.isEmpty }, keeping: { _ in false }) {
       let namespace: String = $0.namespace ?? route.namespace

@@ -3,6 +3,9 @@ import Machines
 import Narration
 import Snapshots
 
+// Draws the picture subject `CLIENT:lookup/NAME`, whose `namespace` field holds the client's name.
+// A card is the box of one thing, and `chain` joins cards with arrows. The `stages` of a sent
+// request record how far it got.
 extension Illustrator {
   /// Returns a client and its DNS server. The lookup runs in a copy of the world.
   func lookupCards(named subject: Framing.Subject) -> [Card] {

@@ -4,7 +4,10 @@ import Resources
 import Simulation
 import Snapshots
 
-// Nodes with their pods, and the components that run on them.
+// Builds the cards (the boxes of a picture) for nodes with their pods, and for the components that
+// run on them. If the picture highlights a change, `change` is its kind and `subject` is the
+// changed thing. `wants(_:or:)` tells whether to show a detail; `or` decides if the picture names
+// no details. A `Verdict` is the scheduler's result for a pod, with each node's score or rejection.
 extension Illustrator {
   /// Returns a machine and its peers: all nodes, or all Docker hosts. An empty name means the
   /// nodes.
@@ -24,10 +27,12 @@ extension Illustrator {
     let named = Set(framing.subjects.filter { $0.name != nil }.flatMap(records(named:)).map(\.uid))
     let subjectPod = all.first(where: isSubject)
     let live = all.filter { !$0.body.isTerminal }
+    // Hide system pods and completed pods, unless the picture names or highlights them.
     let shown = all.filter {
       !Panorama.isSystem($0.namespace) && $0.status.phase != "Succeeded" || $0 === subjectPod
         || named.contains($0.uid)
     }
+    // The empty node name holds the unscheduled pods.
     let pods: [String: [Object<Pod>]] = Dictionary(grouping: shown, by: \.spec.nodeName)
     // The pod whose scheduling scores and resource requests are shown on the nodes.
     let pod: Object<Pod>? =
@@ -36,7 +41,9 @@ extension Illustrator {
     let isStuck: Bool = change == .unschedulable || subject == nil && pods[""] != nil
     let verdict = pod.flatMap { wants(.scores, or: isStuck) ? self.verdict(of: $0, live) : nil }
     let requested = Amounts(pod.flatMap { $0.spec.nodeName.isEmpty ? $0.requests : nil } ?? .init())
+    // Name that pod beside the scores only if it would be unclear which one is meant.
     let label: String = pod === subjectPod || pods[""]?.last === pod ? "" : (pod?.name ?? "") + ":"
+    // Nil is the box of the unscheduled pods.
     let nodes: [Object<Node>?] =
       (pods[""] == nil ? [] : [nil]) + records.map { $0 as? Object<Node> }
     return limited(nodes, keeping: { $0?.name == subjectPod?.spec.nodeName ?? subject?.name }) {
@@ -112,10 +119,12 @@ extension Illustrator {
     guard pod.claimNames.isEmpty else { return last }
     let nodes = world.api.store.tables[Catalog.nodes].sorted().compactMap { $0 as? Object<Node> }
     let current: Verdict = Scheduler.verdict(of: pod, nodes: nodes, pods: pods)
+    // Prefer the recorded verdict if it found the same feasible nodes.
     return !current.feasible.isEmpty && Set(last?.feasible ?? []) == Set(current.feasible)
       ? last : current
   }
 
+  /// The card ID of a component's instance on a host, or of that node if there is no such card.
   func componentID(_ name: String, on host: String) -> String {
     let cards: [Card] = componentCards(name, on: host).flatMap(\.all)
     let card: Card? =
@@ -179,6 +188,7 @@ extension Illustrator {
       (status.controlPlane(on: node) + status.agents(on: node)).filter { $0.name.hasSuffix(name) }
         .map { card($0, on: node) }
     }
+    // If no node runs it, it is a control plane component without a node, or some other program.
     guard cards.isEmpty else { return cards }
     guard let component = controlPlaneComponents.first(where: { $0.name.hasSuffix(name) }) else {
       let title: String = name + (host.isEmpty ? "" : "@" + host)

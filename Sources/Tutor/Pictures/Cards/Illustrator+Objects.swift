@@ -4,7 +4,10 @@ import Narration
 import Resources
 import Snapshots
 
-// Arranges API objects with their owners or endpoints.
+// Arranges API objects with their owners or endpoints. A card is the box of one thing in a picture,
+// and its `children` are at the end of arrows from it. `framing.subjects` are the things that the
+// picture asks for, such as `deploy/web`. If it highlights a change, `change` is its kind and
+// `subject` is the changed thing. A `kind` of type `Int` is an index into the API server's types.
 extension Illustrator {
   static let noEndpoints = Text("no endpoints", "没有端点")
 
@@ -59,12 +62,15 @@ extension Illustrator {
     let record = world.api.store.get(kind, key)
     let isFramed = !framing.subjects.isEmpty
     if kind == Catalog.nodes { return machineCards(around: "") + (record == nil ? [missing] : []) }
+    // A change that is about scheduling is drawn on the nodes.
     let isPlaced: Bool = wants(.scores, or: change == .unschedulable) || wants(.requests)
     if record is Object<Pod>, isPlaced, !isFramed { return machineCards(around: "") }
     if let record {
+      // A pod that its controller has released is shown beside its former owner.
       let former: (any Record)? = change == .released ? previous.flatMap(owner) : nil
       return (former.map { [family(of: $0)] } ?? []) + cards(around: record, kind: kind)
     }
+    // The object has been deleted.
     guard let last = previous, Catalog.workloadKinds.contains(kind) else { return [missing] }
     if let owner = owner(of: last) { return (isFramed ? [] : [family(of: owner)]) + [missing] }
     // Show a deleted owner's dependents, which the garbage collector has not removed yet.

@@ -5,8 +5,9 @@ import Snapshots
 import Timeline
 import Tree
 
-// Subjects that are not API objects: a Compose file, the control plane, the hosts of the flannel
-// laboratory, and recent commands.
+// Builds the cards (the boxes of a picture) for subjects that are not API objects: a Compose file,
+// the control plane, recent commands, and the hosts of the flannel *laboratory*, which is a world
+// with machines but no cluster. `eventCount` is the number of events up to the moment being drawn.
 extension Illustrator {
   /// The services of a Compose file, and a customer who can reach those that publish a port.
   func composeCards(in name: String) -> [Card] {
@@ -71,6 +72,7 @@ extension Illustrator {
         card.facts.append(
           Card.Fact(label: label, text: Self.shortened(text), tone: isError ? .mismatch : nil))
       }
+      // For two successive fractional readings from the same command, show their difference.
       if index > 0, names[index - 1] == name, let old = lines[index - 1].number,
         let new = line.number, old != old.rounded() || new != new.rounded()
       {

@@ -7,7 +7,10 @@ import Snapshots
 import Tree
 import Why
 
-// A pod's card, with its containers and their mounts.
+// Fills in a pod's card (its box in a picture), with the containers as `parts` inside it. `note`
+// adds a detail line. `wants(_:or:)` tells whether to show a detail; `or` decides if the picture
+// names no details. If the picture highlights a change, `change` is its kind, `isSubject`
+// identifies the changed object, and `previous` is that object before the change.
 extension Illustrator {
   static let signalSent = Text("signal sent", "已发送信号")
 
@@ -38,6 +41,7 @@ extension Illustrator {
     }
     for toleration in pod.spec.tolerations
     where wants(.tolerations) && toleration.tolerationSeconds == nil {
+      // A toleration without a key already covers every key with that effect.
       let isCovered: Bool = pod.spec.tolerations.contains {
         $0.key.isEmpty && $0.effect == toleration.effect
       }
@@ -53,6 +57,8 @@ extension Illustrator {
       card.note("", say("probe failed", "探针失败"), tone: .mismatch)
     }
     if change == .killing, isSubject(pod) { card.note("", Self.signalSent[language]) }
+    // Draw the containers on request, or by default for a named or highlighted pod that has crashed
+    // or has several.
     let all: [Container] =
       pod.spec.initContainers + pod.spec.containers + pod.spec.ephemeralContainers
     let isCrash: Bool = [.exited, .restarted, .backOff, .probeFailed, .killing].contains(change)

@@ -2,7 +2,11 @@ import Cluster
 import Narration
 import Snapshots
 
-// Adds the `Stage`: the context that the web page keeps around a picture's subject.
+// Adds the *stage* to the web page's picture: the context, such as nodes and workloads, that stays
+// around what the picture is about. A card is the box of one thing. A `Framing` lists the subjects
+// to draw, and `plain` turns off their details. `stage.latest` and `stage.earlier` are what the
+// learner's last and earlier commands created or broke, and `stage.goal` has the requests that a
+// task's checks send.
 extension Illustrator {
   /// True if the learner has a workload, a Service or a container.
   package var hasWorkloads: Bool { !recentCards.isEmpty }
@@ -25,6 +29,7 @@ extension Illustrator {
       tree.update { card in
         card.isNamed = false
         card.parts.removeAll { $0.kind == "layer" }
+        // The learner must find the fault, so remove everything that would point to it.
         if stage.hidesCauses {
           card.children.removeAll { $0.state == missingState || $0.id == Card.absenceID }
           // Nodes and pods keep their state, because that is the symptom.
@@ -34,6 +39,7 @@ extension Illustrator {
             card.facts = []
           }
         }
+        // Beside a subject, the stage loses its arrow labels and all details except problems.
         guard hasSubject else { return }
         card.isBackdrop = true
         card.arrow = card.arrow.map { _ in "" }
@@ -64,6 +70,7 @@ extension Illustrator {
   }
 
   private func defaultStage(around graph: CardGraph) -> [Framing.Subject] {
+    // A laboratory is a world with machines but no cluster.
     guard !world.isLaboratory else { return [.init("hosts")] }
     let hosts: [String] = world.dockers.filter { !$0.containers.isEmpty }.map { "host/" + $0.host }
     let isAboutDocker: Bool = !hosts.isEmpty || graph.order.contains { $0.hasPrefix("Image ") }

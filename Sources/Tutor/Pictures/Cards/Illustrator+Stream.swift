@@ -3,7 +3,8 @@ import Resources
 import Snapshots
 
 // A *stream* is a sample of requests, sent in a copy of the world, that the web page animates in a
-// loop to show customer traffic.
+// loop to show customer traffic. A card is the box of one thing in the picture, and `stage` holds
+// the page's choices. A `RequestTally` groups the requests that took the same path.
 extension Illustrator {
   private static let sampleSize: Int = 12
   /// Limits the distinct response headings, because each server may respond with its own name.
@@ -18,6 +19,7 @@ extension Illustrator {
     let sample = copy.sample(command, count: Self.sampleSize, from: place)
     guard let first = sample.first?.request else { return [] }
     var tallies: [RequestTally] = []
+    // For each request, the index of its tally.
     let order: [Int] = sample.map { sent, _ in
       if !tallies.contains(where: { $0.request.isLike(sent) }) {
         tallies.append(copy.newTally(of: sent))
@@ -28,6 +30,7 @@ extension Illustrator {
     var policies: [Card] = []
     var journeys: [Card.Journey] = []
     for (index, var tally) in tallies.enumerated() {
+      // A tally has an event number for each request. Date them all to the moment being drawn.
       tally.events = Array(repeating: eventCount, count: order.count { $0 == index })
       let trees: [Card] = cards(of: [tally])
       let path: [Card] = trees.first?.children ?? []

@@ -7,21 +7,27 @@ import Snapshots
 import Why
 import Wire
 
-// The path of a traced packet, up to its current hop.
+// Draws the path of a packet that the `trace` command follows. A `TraceWalk` has a step for each
+// frame seen at an interface, and `position` is the step that the learner has reached. A card is
+// the box of one thing in the picture. A machine's card has an empty `kind`, unlike a pod's.
 extension Illustrator {
   /// Returns the cards that a traced packet has reached, without machines that only forwarded it.
   func cards(of walk: TraceWalk) -> [Card] {
     var path: [Card] = []
     // The current source and destination, as `ADDRESS:PORT`.
     var ends: [String] = []
+    // The destination of the previous SYN, as `ADDRESS:PORT`. A change reveals DNAT.
     var target: String = ""
     // True if the last card in `path` is a machine that has so far only forwarded the packet.
     var isTransit: Bool = false
     var host: String = walk.steps[0].frame.host
+    // The source address of the previous SYN. A change reveals SNAT.
     var source: String = ""
+    // The endpoints that have opened a connection. A packet to one of them is a reply.
     var clients: Set<String> = []
     var isReply: Bool = false
     var translations: [Translation] = []
+    // Build the path from the packets that open connections.
     for step in walk.steps[...walk.position] {
       let layers = Array(step.dissection.layers.drop { $0.name != "IPv4" })
       // This picture omits ARP, tunnels and DNS.
@@ -57,6 +63,7 @@ extension Illustrator {
       isTransit = !path.isEmpty && hop.kind.isEmpty
       path.append(path.isEmpty ? hop : hop.reached(by: target))
     }
+    // Note each address translation on the machine that applied it.
     for translation in translations {
       guard let index = path.firstIndex(where: { $0.name == translation.host }) else { continue }
       path[index].facts.append(translation.fact(reply: isReply ? ends : nil, language))
@@ -73,6 +80,7 @@ extension Illustrator {
       // A trace has no hop at a load balancer.
       path.removeAll { $0.isReply && $0.id.hasPrefix("Balancer ") }
     }
+    // Link the cards, and mark the one that has the packet now.
     var cards: [Card] = Self.chain(path) + (Self.has(here.id, path) ? [] : [here])
     let isLost: Bool = walk.position == walk.count - 1 && !walk.trace.isAnswered
     cards[cards.count - 1].update {

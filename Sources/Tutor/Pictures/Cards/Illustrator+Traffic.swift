@@ -7,8 +7,11 @@ import Snapshots
 import Why
 import Wire
 
-// Draws recorded requests, each from its client to where it arrived or stopped. A `RequestTally`
-// counts requests that took the same path.
+// Draws recorded requests, each from its client to where it arrived or stopped. A card is the box
+// of one thing in the picture, and `reached(by:)` labels the arrow to it. A `SentRequest` records
+// how far one request got (`stages`), where a packet was dropped, and a proxy's `decision`. A
+// `RequestTally` counts requests that took the same path. `stage` holds the web page's context, and
+// `snapshot.hidesCauses` is set while the learner must find a fault unaided.
 extension Illustrator {
   /// The command that a simulated customer runs. It accepts any certificate and times out after two
   /// seconds.
@@ -78,6 +81,7 @@ extension Illustrator {
         path += stations(of: hop, to: server, isProxied: path.count > 1)
         add(denyingPolicies(of: hop).map { card(of: $0) }, to: &policies)
       }
+      // The client sent the request to itself.
       if path.count == 2, path[1].id == client.id {
         Self.merge([client], count: count, into: &trees)
         path = loopback(of: sent, in: client, arrival: path[1])
@@ -203,6 +207,8 @@ extension Illustrator {
       let card: Card = nameServer(of: sent)
       return [problem.map { card.reached(by: $0, .blocked) } ?? card]
     }
+    // Find the Service and the server. If no server got the request, use the holder of the address
+    // that it was last sent to, unless that is still the Service's.
     let address: String = stages.address?.description ?? stages.name
     let service: Object<Service>? = investigation.service(at: address, stages.port ?? 0)
     var target: Card? = server.map { card(of: $0) }
@@ -222,6 +228,7 @@ extension Illustrator {
     if let problem, !path.isEmpty, isFiltered || !hasPort {
       return [path[0].reached(by: problem, .blocked)]
     }
+    // Behind a load balancer, show the Service only if it is named or caused the failure.
     if let service {
       let isNamed: Bool = framing.subjects.contains {
         records(named: $0).contains { $0.uid == service.uid }
@@ -237,6 +244,7 @@ extension Illustrator {
     if let problem {
       return path.dropLast() + [path[path.count - 1].reached(by: problem, .blocked)]
     }
+    // For a proxy, add an error status that it generated itself, and the rule that it applied.
     if decision != nil, let status = sent.decision?.ownStatus, status >= 400 {
       path[path.count - 1].note("", "HTTP \(status)", tone: .mismatch)
     }
@@ -271,7 +279,7 @@ extension Illustrator {
   private func loopback(of sent: SentRequest, in client: Card, arrival: Card) -> [Card] {
     let name: String = sent.stages.name + (sent.stages.port.map { ":\($0)" } ?? "")
     let ends: [Card] = [sent.place, sent.server?.place].compactMap { (place: Place?) -> Card? in
-      guard case .container(_, _, let container)? = place else { return nil }
+      guard case .container(node: _, pod: _, name: let container)? = place else { return nil }
       return client.parts.first { $0.name == container }
     }
     if ends.count == 2, ends[0] != ends[1] {
@@ -293,6 +301,8 @@ extension Illustrator {
     return card.reached(by: "DNS")
   }
 
+  /// The NetworkPolicies that dropped a request. The drop lists them by name, with or without a
+  /// namespace.
   func denyingPolicies(of sent: SentRequest) -> [Object<NetworkPolicy>] {
     guard !snapshot.hidesCauses, let drop = sent.drop, let flow = drop.flow else { return [] }
     let (list, address): (String, IPv4Address)
@@ -319,6 +329,7 @@ extension Illustrator {
   /// one on the client's machine is preferred.
   func holder(of address: IPv4Address, seenFrom sent: SentRequest) -> Card? {
     if CIDR(.loopback, 8).contains(address) { return card(at: sent.place) }
+    // `fabric` is the simulated Linux network, and `spaces` are its network namespaces.
     let fabric: Fabric? = world.network?.fabric
     let spaces: [NetworkNamespace] = (fabric?.spaces ?? []).filter { space in
       space.devices.contains { $0?.addresses.contains { $0.cidr.address == address } == true }

@@ -4,6 +4,8 @@ import Simulation
 import Snapshots
 import Tree
 
+// Resource usage for the card of a pod or a container in a picture. A `Card.Fact` is one detail
+// line, and `wants` tells whether the picture asks for it.
 extension Illustrator {
   /// The CPU that the Metrics API reports, and the memory in use against the limit or the request.
   func usage(of containers: [Container], in pod: Object<Pod>) -> [Card.Fact] {

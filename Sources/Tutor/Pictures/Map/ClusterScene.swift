@@ -6,6 +6,10 @@ import Resources
 import Simulation
 
 /// The cluster scene of the web view: machines, with the components, pods and containers on them.
+///
+/// It fills a `Panorama`, in which each box is a `Thing` that is drawn inside its `parent`. A
+/// *laboratory* is a world with machines but no cluster, and `fabric` is the simulated Linux
+/// network.
 package struct ClusterScene {
   typealias Thing = Panorama.Thing
 

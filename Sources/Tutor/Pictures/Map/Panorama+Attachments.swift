@@ -3,8 +3,9 @@ import Narration
 import Resources
 import Tree
 
-// *Attachments* are the objects around workloads: configuration, storage, autoscalers, network
-// policies and role bindings.
+// Adds *attachments* to a `Panorama`, the model of an overview in which each object is a `Thing`
+// and each arrow a `Tie`. Attachments are the objects around workloads: configuration, storage,
+// autoscalers, network policies and role bindings.
 extension Panorama {
   private static let attachedKinds: [Int] = [
     "horizontalpodautoscalers.autoscaling", "networkpolicies.networking.k8s.io", "configmaps",

@@ -2,6 +2,8 @@ import Cluster
 import Narration
 import Resources
 
+// Builds a `Panorama`, the model of what `map` draws, from API objects. Each object becomes a
+// `Thing` under its owner, and a `Tie` (an arrow) leads from a Service to each pod that it selects.
 extension Panorama {
   /// The objects of a namespace that own, select or run something.
   package init(of world: World, namespace: String) {

@@ -1,5 +1,8 @@
 import Machines
 
+// Builds the `Panorama` that `map network` draws, in which each box is a `Thing` and each link a
+// `Tie`. The `Fabric` is the simulated Linux network: all machines with their network namespaces
+// and devices.
 extension Panorama {
   /// Builds the network map: machines with their devices, pods and containers, and the links
   /// between them.
@@ -42,6 +45,7 @@ extension Panorama {
     let id = name(space) + "/" + device.name
     var thing = Thing(id: id, kind: device.typeName, name: device.name)
     let addresses = device.addresses.map { "\($0.cidr)" }
+    // A loose device is a hand-made veth end without a bridge, an address or a route.
     let loose: [String] = space.netnsName == nil && space.isLoose(interface.device) ? ["loose"] : []
     thing.state = (addresses + loose + (device.isUp ? [] : ["DOWN"])).joined(separator: " ")
     // A bridge holds its ports.

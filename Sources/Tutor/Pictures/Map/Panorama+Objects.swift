@@ -4,7 +4,9 @@ import Narration
 import Resources
 import Tree
 
-// The objects scene of the web view: what `map` shows, for all namespaces and with each object's health.
+// Builds the web view's overview of objects: what `map` shows, for all namespaces and with each
+// object's health. In a `Panorama`, each object is a `Thing` and each arrow a `Tie`. A `PodCensus`
+// counts all pods, and lists them unless there are too many.
 extension Panorama {
   /// The maximum number of listed objects of one kind. Further ones are counted. Pods have their
   /// own limit, `PodCensus.limit`.
@@ -32,6 +34,7 @@ extension Panorama {
     self.omitted = omitted
     annotate(with: records, census, api, language)
     addMissingTargets(language)
+    // A Service's arrow to a ready endpoint shows routing, and not only selection.
     let ready: [String: Set<String>] = Self.readyEndpoints(in: api)
     ties = ties.map {
       ready[$0.from]?.contains($0.to) == true ? Tie(kind: .leads, from: $0.from, to: $0.to) : $0
@@ -98,6 +101,7 @@ extension Panorama {
     var dangling: Set<String> = []
     for tie in ties where known.insert(tie.to).inserted {
       let (kind, key) = Self.parts(of: tie.to)
+      // If some objects of this kind are not listed, the target may exist. Drop the arrow instead.
       guard omitted[kind] == nil else {
         dangling.insert(tie.to)
         continue

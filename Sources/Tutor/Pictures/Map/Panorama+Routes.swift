@@ -3,9 +3,10 @@ import Narration
 import Resources
 import Tree
 
-// Ingresses, Gateways and HTTPRoutes, with links to their backend Services.
+// Adds Ingresses, Gateways and HTTPRoutes to a `Panorama`, the model of what `map` draws. Each
+// becomes a `Thing`, with a `Tie` (an arrow) to each backend Service.
 extension Panorama {
-  /// The kinds through which requests enter a cluster. Their `labels` field holds host names.
+  /// The kinds through which requests enter a cluster. Their `Thing.labels` holds host names.
   static let entrances = ["Ingress", "Gateway", "HTTPRoute"]
 
   /// The Ingresses, Gateways and HTTPRoutes of all namespaces.

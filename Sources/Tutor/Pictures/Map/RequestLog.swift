@@ -3,7 +3,9 @@ import Resources
 import Snapshots
 import Tree
 
-/// Turns journal entries into arrows between the things of a cluster scene.
+/// Turns journal entries into the arrows that the web view animates on a `ClusterScene`, its
+/// picture of machines and components. An arrow is a JSON object whose ends are IDs in that scene.
+/// An entry's `signal` is the event that was handled.
 struct RequestLog {
   /// For a long cascade of requests, the numbers kept from its start and from its end.
   private static let kept: (first: Int, last: Int) = (10, 30)
@@ -56,6 +58,8 @@ struct RequestLog {
     return first + last.reversed()
   }
 
+  /// True for a request, unless a cluster component sent it and it is about Leases or Events, or is
+  /// periodic and wrote nothing.
   private func isNotable(_ entry: JournalEntry) -> Bool {
     switch entry.signal.body {
     case .request(let request, _):
@@ -164,8 +168,9 @@ struct RequestLog {
     switch place {
     case .workstation: "Host " + Place.workstationName
     case .host(let name): (shown.contains("Host " + name) ? "Host " : "Node ") + name
-    case .container(_, "", let name): "Container " + name
-    case .container(let node, let uid, _):
+    // A Docker container has no pod.
+    case .container(node: _, pod: "", name: let name): "Container " + name
+    case .container(node: let node, pod: let uid, name: _):
       world.kubelets[node]?.worker(uid).map { "Pod " + $0.pod.key.text }
     }
   }

@@ -6,7 +6,10 @@ import Store
 import Timeline
 import Tree
 
-// Visible changes for the web view.
+// Lets the web view animate a command one *visible change* at a time. A visible change is an effect
+// that a learner would notice, such as a pod becoming ready. `Scenes` are the view's overviews of
+// machines and objects, and a *frame* is one update of the page. `continues` tells whether this
+// snapshot's history passes through an earlier one's.
 extension Snapshot {
   /// The maximum number of events read for one frame's changes, which bounds the time per frame.
   private static let maxEventsRead: Int = 200_000

@@ -2,6 +2,9 @@ import Cluster
 import Scoring
 import Timeline
 
+// Ctrl-C inside `kubectl exec -it POD -- sh` and the like. The *client* is the process on the
+// learner's machine, and its *attached shell* is the container's process that it is waiting for. A
+// process has an `inputPrompt` while it waits for a line.
 extension Console {
   /// The most commands of one line that are interrupted in an attached shell.
   private static let mostInterrupts: Int = 20
@@ -11,6 +14,7 @@ extension Console {
   /// Sends Ctrl-C to the container's shell that a client is attached to.
   /// - Returns: true if the client is back at a prompt or has exited.
   mutating func interruptShell(attachedTo pid: Int) -> Bool {
+    // In a replay of a transcript from before 0.8.0, Ctrl-C ends the client instead.
     guard settings.rules.revisesInterrupts, world.hasAttachedToShell(pid) else { return false }
     relayOutput(through: pid)
     for _ in 0..<Self.mostInterrupts {
@@ -24,6 +28,7 @@ extension Console {
     return true
   }
 
+  /// Runs the world until the client prompts, exits or waits for its shell again.
   private mutating func relayOutput(through pid: Int) {
     let isRelaying: (World) -> Bool = {
       $0.processes[pid].isRunning && $0.processes[pid].inputPrompt == nil

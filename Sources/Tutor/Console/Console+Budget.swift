@@ -45,7 +45,9 @@ struct LineStart: Sendable {
 }
 
 extension Console {
-  /// The limits on one call of `advance`. Ctrl-C takes effect between two calls.
+  /// The limits on one call of `advance`. Ctrl-C takes effect between two calls. A round is an
+  /// event or a change of activity, and effort counts the steps that simulated programs have
+  /// executed.
   struct Slice {
     let lastRound: Int
     /// The world's effort when the call began.
@@ -61,6 +63,8 @@ extension Console {
   mutating func reachPollingLimit(_ pid: Int) -> Advance {
     guard let poller = world.poller(for: pid), let poll = world.processes[poller].poll?.wrappedValue
     else { return endOverdue(pid) }
+    // `poller` is the process that runs the loop. A replay with a recorded `cutoff` ends the loop
+    // at that point instead.
     let reports: Int = running.lineStart.longWaits.map { $0.loop == poll.start ? $0.count : 0 } ?? 0
     if reports == 0, running.cutoff == nil, !world.canLeaveLoop(poller) { return endOverdue(pid) }
     running.lineStart.longWaits = (poll.start, reports + 1)

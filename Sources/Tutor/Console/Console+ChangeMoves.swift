@@ -5,7 +5,10 @@ import Resources
 import Snapshots
 import Timeline
 
-// Implements `forward`, `rewind` and `changes`, which work with visible changes instead of events.
+// Implements `forward`, `rewind` and `changes`. They work with *visible changes*, such as a pod
+// becoming ready, instead of events. A `ChangeCursor` has a `log` of those changes and the `count`
+// of those already passed. `log.extend()` simulates further to find more, and `log.stops` has the
+// timeline position for each count. The *tip* is the latest position that has been reached.
 extension Console {
   /// True while `rewind` has left the console in the past.
   package var isRewound: Bool {

@@ -2,6 +2,8 @@ import Cluster
 import Shell
 import Snapshots
 
+// Reports finished lines to the `CommandLog`, which `kubestep check` uses to audit the commands
+// that a lesson runs. In an ordinary session no log is recording.
 extension Console {
   /// Adds a tutor command to the `CommandLog`, if one is recording.
   func log(_ text: String, _ outcome: Outcome) {

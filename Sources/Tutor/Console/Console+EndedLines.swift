@@ -2,10 +2,13 @@ import Cluster
 import Snapshots
 import Timeline
 
+// Keeps the most recent finished lines, which `why`, pictures and a lesson's checks refer to. An
+// `EndedLine` has the line's process and the range of journal events that it spans.
 extension Console {
   /// Records a finished line for `why`, and its API reads for the `fetched` check.
   mutating func remember(_ line: EndedLine, in world: World) {
     log(line, in: world)
+    // A check's own reads do not count for a task, and a sandbox has no tasks.
     if !settings.isChecking, !settings.isSandbox {
       findings.fetched.formUnion(
         line.exchanges(in: world).compactMap { $0.target(answeredBy: $1, in: world) })
@@ -46,6 +49,7 @@ extension EndedLine {
   /// The line's API requests that got a response, each with that response.
   func exchanges(in world: World) -> [(Request, Response)] {
     events.compactMap { number in
+      // Match a response that was delivered to this line's process, and the request that caused it.
       guard let entry = world.journal[number],
         case .response(let response, .process(process.id), _) = entry.signal.body,
         case .request(let request, _)? = entry.cause.flatMap({ world.journal[$0] })?.signal.body

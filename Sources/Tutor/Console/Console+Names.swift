@@ -2,6 +2,9 @@ import Cluster
 import Messages
 import Snapshots
 
+// Explains DNS failures that come from how a world is set up. The console calls this with new
+// output of the foreground program. `world.policiesMissDNS` means that NetworkPolicies are
+// enforced, but DNS has no pods that a rule could select.
 extension Console {
   /// Adds a hint after a failed DNS lookup if the cause is that this world has no CoreDNS pods.
   mutating func explainLookup(in output: some Sequence<Process.Piece>, of process: Process) {
@@ -11,6 +14,8 @@ extension Console {
     let firstEvent: Int = process.startedBy.flatMap(world.journal.number) ?? .max
     let words: [Substring] = process.line.split(separator: " ")
     let lookup: SentRequest? = world.lastFailedLookup { sent in
+      // `kubectl logs` shows a container's earlier lookup, which is recognized by the name in the
+      // log.
       if words.contains("logs") {
         return output.contains { $0.text.contains(sent.stages.name) }
           && sent.process.flatMap(world.process)?.role == .container
@@ -20,6 +25,7 @@ extension Console {
         && (sent.process == process.id
           || words.contains("run") && sent.pod.map { words.contains($0.name[...]) } == true)
     }
+    // Give the hint only once for each process and lookup.
     guard let lookup, running.notes.explainedLookup != [process.id, lookup.event] else { return }
     running.notes.explainedLookup = [process.id, lookup.event]
     let hint: Text =

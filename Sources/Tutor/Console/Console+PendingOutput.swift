@@ -4,6 +4,9 @@ import Shell
 import Simulation
 import Timeline
 
+// A lesson can pause a command at an event (an `EventPattern`). `running.paused` then holds its
+// process and the number of output chunks already shown. A *visible change* is an effect that a
+// learner would notice, such as a new pod.
 extension Console {
   /// How far to look ahead: enough time and events for a response to reach its client.
   private static let responseTime = Milliseconds(20)

@@ -5,7 +5,11 @@ import Simulation
 import Snapshots
 import Timeline
 
-// Advances a submitted line: runs programs, lets the cluster settle, travels in time.
+// The loop that advances a submitted line. `running.activity` is its state: a program runs in the
+// foreground, the cluster settles afterward, or the debugger steps or jumps in time. In the state
+// `looking`, the line is tried on a copy of the world to see whether it is read-only. A `Slice`
+// limits the work of one call. `pid` is the line's process, and `worker` is the process that it
+// waits for, such as the job behind `fg`, or else the same process.
 extension Console {
   /// Continues the current activity for at most `limit` rounds. A round is an event or a change of activity.
   package mutating func advance(events limit: Int = 2_000) -> Advance {
@@ -74,6 +78,7 @@ extension Console {
     case .needsFile(let path): return supplyOrRequest(path)
     case .needsEdit(let edit): return .wantsEdit(edit)
     case .serving(let isContainer):
+      // Wait for a container that will soon exit. Anything else becomes a background job.
       if !isContainer || !finishCommand(of: pid, canBecomeJob: true) {
         convertToJob(pid, isContainer: isContainer)
       }
@@ -103,6 +108,7 @@ extension Console {
   /// Ends a command that would run until Ctrl-C on a real terminal, and prints `notice`. If
   /// possible, only the command's watch is stopped, and the rest of the line continues.
   mutating func endForeground(_ pid: Int, worker: Int, saying notice: Text = Foreground.notice) {
+    // In a replay of a transcript from before 0.7.0, the whole line always ends.
     if settings.rules.finishesWaits, worker == pid, world.canStopWatch(pid),
       running.lineStart.stoppedWatches.count < Self.mostStoppedWatches
     {
@@ -254,6 +260,7 @@ extension Console {
 
   /// Appends the foreground program's new output to the console's output.
   mutating func collectOutput(_ pid: Int) {
+    // The output of a repeated command is buffered, so that its changed lines can be marked.
     if compareOutput(pid) { return }
     guard let process = timeline.world.process(pid), running.taken < process.output.count else {
       return

@@ -66,6 +66,8 @@ extension Console {
     script: String, _ mode: ScriptMode, seconds: Int64 = 300,
     isOverLimit: ((Console) -> Bool)? = nil
   ) -> ScriptResult {
+    // Save the learner's state, and switch to fixed settings so that a script behaves the same in
+    // every session.
     let before = (settings: settings, visited: sshHosts, notes: running.notes, debugger: debugger)
     var session: ShellSession = world.shellSession(at: homePlace)
     returnHome()
@@ -88,6 +90,7 @@ extension Console {
     fresh.files[homeDisk, path] = .node(FileNode(.text(script + "\n")))
     timeline = Timeline(fresh)
     timeline.reduceCheckpoints()
+    // Run the script. Process IDs are indexes, so the count is the ID that it will get.
     var pid: Int = world.processes.count
     let jobs: Int = running.backgroundPrograms.count
     start(
@@ -105,6 +108,8 @@ extension Console {
     let process = world.process(pid)
     // The console reports an exhausted budget with the exit code of `timeout`.
     let wasEnded = running.exit == 124
+    // Restore the prompt's shell, with what a foreground script defined, and let the cluster
+    // settle.
     if mode == .foreground {
       session.folder = after.folder
       session.variables = after.variables
@@ -122,6 +127,7 @@ extension Console {
         output.split(separator: Shell.clearing, omittingEmptySubsequences: false).last ?? ""),
       errors: process?.text(.error) ?? "",
       limitations: world.limitations.entries.filter { !$0.isAdvice })
+    // Restore the learner's state, and remove the script and its traces from the history.
     settings = before.settings
     sshHosts = before.visited
     running.notes = before.notes

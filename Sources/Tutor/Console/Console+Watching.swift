@@ -38,6 +38,7 @@ extension Console {
   /// Runs to the end of the foreground command; false if it does not end by itself within the time limit of a watch.
   /// - Parameter canBecomeJob: true for a container, which continues as a job if it is slow and no command follows it.
   mutating func finishCommand(of pid: Int, canBecomeJob: Bool) -> Bool {
+    // A replay of a transcript from before 0.7.0 does not wait.
     guard settings.rules.finishesWaits else { return false }
     let worker: Int = world.awaitedProcess(of: pid)
     guard let started = world.process(worker)?.commandStartedAt else { return false }

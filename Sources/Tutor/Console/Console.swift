@@ -127,16 +127,20 @@ package struct Console: Sendable {
     running.filesRead = []
     running.rounds = 0
     let words = line.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
+    // During a packet trace, commands such as `next` and `back` move along the packet's path.
     if walk(words) { return }
     guard let first = words.first else { return }
     if first == "capture", words.count > 2, words[1] != "start", words[1] != "stop" {
+      // `capture FILE COMMAND` records packets while the command runs.
       captureLine(line, file: words[1])
     } else if let reader = world.reader, Verbs.find(first, words, rules: settings.rules) == nil {
+      // An interactive program, such as a container's shell, is waiting for input.
       send(line, to: reader)
     } else if first == "exit", words.count == 1, isAwayFromHome, let host = sshHosts.popLast() {
       say(Outcome(out: Text("Connection to \(host) closed.\n", "到 \(host) 的连接已关闭。\n")[language]))
     } else if line == "exit", isLookingBack {
       debugger.isAtEvent = false
+      // In the past, `exit` returns to the present.
       say(travel(to: timeline.branch.tip, .position))
     } else if words == ["minikube", "ssh"], let node = world.runningMinikube {
       let result: Outcome = outcome(of: SSHVerb(), [node])
@@ -156,6 +160,7 @@ package struct Console: Sendable {
       }
       let before: TimelinePosition = timeline.position
       var outcome = outcome(of: verb, Array(words.dropFirst()))
+      // For a verb that is chained to another command, explain that instead of its usage.
       if outcome.exit != 0, timeline.position == before, Shell.chainsCommands(line) {
         let note = Text(
           "\(first) is a tutor command, so it needs its own line. Nothing was run.",
@@ -170,6 +175,8 @@ package struct Console: Sendable {
       say(laidOut(outcome))
       collectBackgroundOutput()
     } else if isClockPaused || settings.isTerminal && outputHistory.knows(line) {
+      // Try the line on a copy first. If it is read-only, it takes no time while the clock is
+      // paused, and a repeated command gets marks on its changed output.
       var copy = worldAtHop ?? world
       if debugger.keptDefinitions != nil { copy.setShellSession(promptSession, at: .workstation) }
       running.activity = .looking(ReadOnlyTrial(line, context, in: copy))

@@ -5,6 +5,11 @@ import TranscriptFormat
 
 /// Classifies the state of the foreground program, which determines what the console does next.
 /// The console calls `state(in:)` after every event.
+///
+/// The learner cannot press Ctrl-C in simulated time, so most states describe a way in which a
+/// command could block forever. A process with a *deadline*, such as a timeout, ends by itself.
+/// `rules.revisesInterrupts` is false only under the rules from before 0.8.0, which a replay of an
+/// older transcript uses.
 struct ForegroundProcess {
   enum State {
     /// The next event can be handled.
@@ -36,12 +41,14 @@ struct ForegroundProcess {
 
   let pid: Int
   let rules: Rules
+  /// True if the learner advances the cluster by hand.
   let isManual: Bool
   /// True when the prompt does not wait for the cluster to settle.
   let returnsAtOnce: Bool
   let start: LineStart
   /// The most simulated time that the line may take.
   let timeLimit: Milliseconds
+  /// In a replay, the recorded point at which the line was ended.
   let cutoff: Cutoff?
 
   func state(in world: World) -> State {
@@ -53,6 +60,7 @@ struct ForegroundProcess {
     }
     if let path = process.awaitedFile ?? world.awaitedDiskFile { return .needsFile(path) }
     if let edit = process.awaitedEdit { return .needsEdit(edit) }
+    // The process that the line waits for, such as the job behind `fg`, or else its own.
     let worker: Int = world.awaitedProcess(of: pid)
     if cutoff?.isReached(by: pid, from: start, in: world) == true { return .overBudget }
     if world.isHeldByContainers(worker, patience: Self.containerTimeout) {
@@ -92,6 +100,7 @@ struct ForegroundProcess {
     {
       return process.wakeTime - world.now > timeLimit
     }
+    // What remains is a network tool, such as ping or tcpdump.
     guard let tool = world.processes[shell ?? pid].tool, world.processes[shell ?? pid].isUsingTool
     else { return false }
     // The traffic of jobs and containers consists of background events, which continue in a settled world.

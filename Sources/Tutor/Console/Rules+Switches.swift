@@ -1,6 +1,9 @@
 import Cluster
 import Scoring
 
+// `Rules` names the kubestep release whose behavior a session gets, such as `.v080` for 0.8.0. A
+// replay has the rules that its transcript was recorded with, so that old work keeps its grade. A
+// switch that also requires `inSandbox` is off in graded sessions.
 extension Rules {
   /// The simulator's behavior switches under these rules. `Switches` documents each switch. The
   /// comments here each give an input that would replay differently if the switch were flipped.

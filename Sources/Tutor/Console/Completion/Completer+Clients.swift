@@ -8,7 +8,10 @@ import Shell
 import Snapshots
 import Tree
 
-// Completes Helm, and the clients whose syntax is read from their help pages, such as Docker.
+// Tab completion for Helm, and for the clients whose syntax is read from their help pages, such as
+// Docker. `current` is the unfinished word at the cursor, and `words` are the finished arguments
+// before it. `hasAttachedValue` is true inside `--flag=VALUE`. `engine` is the Docker engine of the
+// machine that the command runs on.
 extension Completer {
   func helm(_ words: [String]) -> [Suggestion] {
     let flags: [FlagSpec] = Helm().flags(of: words)

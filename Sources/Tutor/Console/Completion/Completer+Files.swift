@@ -3,6 +3,9 @@ import Files
 import Shell
 import Tree
 
+// Tab completion for paths. `current` is the unfinished word at the cursor, and `place` is the
+// machine or container where the command runs. `through(last:)` and `after(last:)` split a string
+// at the last of the given characters.
 extension Completer {
   /// The entries that match the current word as a partial path. Directories end with `/`.
   func files() -> [Suggestion] {

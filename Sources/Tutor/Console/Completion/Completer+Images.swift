@@ -2,6 +2,9 @@ import Cluster
 import Messages
 import Resources
 
+// Tab completion for image names. `current` is the unfinished word at the cursor, and the *catalog*
+// is the set of images that kubestep simulates. `through(last:)` and `after(last:)` split a string
+// at the last of the given characters.
 extension Completer {
   var engine: DockerEngine? { world.dockers.first { $0.host == machine } }
 

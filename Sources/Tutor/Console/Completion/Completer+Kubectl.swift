@@ -4,6 +4,9 @@ import Kubectl
 import Snapshots
 import Tree
 
+// Tab completion for kubectl. `current` is the unfinished word at the cursor, and `words` are the
+// finished arguments before it. The caller filters the suggestions by `current`. `hasAttachedValue`
+// is true inside `--flag=VALUE`, whose flag is then the last word.
 extension Completer {
   /// The commands whose operands are names of one kind.
   private static let impliedKinds: [String: String] = [
@@ -33,11 +36,13 @@ extension Completer {
     }
     let verb: String = path.joined(separator: " ")
     let target: Target = target(of: verb, operands, words)
+    // The words after `--` are a command for a container.
     if words.count < all.count {
       let inside: Place? =
         verb == "exec" ? container(words.value(of: "-c", "--container"), of: target) : nil
       return command(all.dropFirst(words.count + 1), in: inside)
     }
+    // Otherwise complete a flag's value, a flag, a subcommand or an operand.
     if let flag = parsed.flag { return values(of: flag.name, target) }
     if hasAttachedValue { return values(of: String((words.last ?? "").dropFirst(2)), target) }
     if current.hasPrefix("-") { return suggestions(for: flags) }

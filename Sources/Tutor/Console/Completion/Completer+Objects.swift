@@ -3,7 +3,9 @@ import Resources
 import Snapshots
 import Tree
 
-// Completes the kinds, names, labels, containers and fields of API objects.
+// Tab completion for the kinds, names, labels, containers and fields of API objects. `current` is
+// the unfinished word at the cursor, and a `Target` is what the earlier words select.
+// `through(last:)` and `after(last:)` split a string at the last of the given characters.
 extension Completer {
   func kinds() -> [Suggestion] {
     let listed: String = current.through(last: ",")

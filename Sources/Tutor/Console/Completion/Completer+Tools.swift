@@ -2,7 +2,8 @@ import Cluster
 import Getopt
 import Shell
 
-// Completes the flags and operands of Linux commands.
+// Tab completion for the flags and operands of Linux commands. `current` is the unfinished word at
+// the cursor, and `words` are the finished arguments before it. `machine` is nil in a container.
 extension Completer {
   /// The simulated subcommands of the programs that export no table of them.
   private static let keywordTable: [String: String] = [

@@ -46,6 +46,8 @@ struct Completer {
   /// - Parameter arguments: the kind of arguments, if the line's first word is a tutor command.
   mutating func suggestions(_ arguments: TutorCommand.Arguments? = nil) -> [Suggestion] {
     if line.isRedirected { return files() }
+    // `diff` and `save` take files. A tutor command that wraps another command, such as `on NODE`,
+    // continues below with that command.
     var tutorValues: [Suggestion] = []
     if let arguments, !["diff", "save"].contains(line.words.first) {
       let isWrapper: Bool = line.innermost.words != line.words

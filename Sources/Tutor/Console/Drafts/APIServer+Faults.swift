@@ -4,6 +4,8 @@ import Messages
 import Resources
 import Tree
 
+// Checks a manifest while it is open in an editor, for `DraftCheck`. A `ManifestCheck.Fault` is a
+// field's path and a closure that builds its explanation.
 extension APIServer {
   /// The decoding and validation errors that a manifest would get, without sending a request.
   /// - Parameter isPatch: true if the manifest may omit required fields.
@@ -31,6 +33,7 @@ extension APIServer {
       if version.isEmpty { return [missing("apiVersion")] }
       return [(field, { reason })]
     }
+    // Check the schema first. Only a complete manifest that decodes can go on to validation.
     let check = ManifestCheck(type: type, manifest: manifest, minor: release.minor)
     let misfits: [ManifestCheck.Fault] = check.schemaFaults()
     let unmatched: [ManifestCheck.Fault] = unmatchedSelector(in: manifest, isPatch: isPatch)

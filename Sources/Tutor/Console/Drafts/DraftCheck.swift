@@ -72,6 +72,7 @@ package struct DraftCheck {
       console.map { !Completer($0, PartialLine(word: folder + "kustomization.y")).files().isEmpty }
       ?? false
     for document in documents where found.count < Self.limit {
+      // An indented first line forms a document by itself, so the rest of the manifest is lost.
       if let start = document.position(of: ""), start.column > 1, document.value.object?.count == 1,
         document.value["apiVersion"] != nil
       {
@@ -112,6 +113,8 @@ package struct DraftCheck {
       if indent > blockIndent || indent == line.count { continue }
       let words = line.split(separator: " ").drop { $0 == "-" }.prefix { $0.first != "#" }
       blockIndent = ["|", ">"].contains(words.last?.first) ? indent : .max
+      // Check the key, and the value only if it is one word, is a flow sequence or starts with a
+      // non-ASCII character.
       let key = words.first?.prefix { !isText($0) } ?? ""
       let value = words.dropFirst().joined()
       let isCode: Bool = words.count == 2 || value.first == "[" || value.first?.isASCII == false

@@ -1,5 +1,7 @@
 import Snapshots
 
+// Shell expansion for the arguments of debugger commands, which the shell does not run. It runs
+// `echo` on a copy of the world (a `ReadOnlyTrial`). `pieces` are chunks of output.
 extension Console {
   /// Expands one shell word, such as `$N` or `"$(kubectl …)"`, and prints any errors.
   /// - Returns: at most one word. Nil if there is nothing to expand, if the input or the result is
@@ -19,6 +21,7 @@ extension Console {
   mutating func expanded(_ arguments: [String]) -> [String] {
     let text: String = arguments.joined(separator: " ")
     guard text.contains(where: { "$`".contains($0) }) else { return arguments }
+    // The leading `-`, which is dropped below, keeps `echo` from reading an argument as an option.
     var look = ReadOnlyTrial("echo - " + text, context, in: world)
     guard case .readOnly = look.run() else { return arguments }
     running.pieces += look.pieces.filter(\.isError)

@@ -7,7 +7,9 @@ import Snapshots
 import Timeline
 import Typography
 
-// Runs read-only lines and verbs, which take no simulated time and leave nothing to undo.
+// Runs read-only lines and debugger commands (*verbs*), which take no simulated time and leave
+// nothing to undo. To find out whether a line is read-only, the console first runs it on a copy of
+// the world. That `ReadOnlyTrial` is called a *look*.
 extension Console {
   /// Continues the trial run of a line; a line that turns out not to be read-only is run for real.
   mutating func advance(_ look: ReadOnlyTrial) -> Advance? {
@@ -16,6 +18,7 @@ extension Console {
     case .wantsFile(let path):
       running.activity = .looking(look)
       return .wantsFile(path)
+    // Time must pass, so run the line for real, and mark what has changed since its last run.
     case .readOnly where !isClockPaused:
       running.filesRead = look.files
       start(look.line, isMarked: true)

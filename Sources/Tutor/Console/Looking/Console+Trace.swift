@@ -4,7 +4,9 @@ import Pictures
 import Snapshots
 import Typography
 
-// Handles input during a packet trace, when the debugger commands apply to the packet's hops.
+// Handles input during a packet trace, when the debugger commands apply to the packet's hops. A
+// `TraceWalk` holds the hops that `trace` recorded and the current one. A trace that a lesson
+// started cannot be left with `exit`, and stays open after its last hop.
 extension Console {
   /// Runs a command that navigates or explains the open trace. Returns false for any other line.
   ///

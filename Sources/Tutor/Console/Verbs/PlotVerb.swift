@@ -55,10 +55,10 @@ struct PlotVerb: ConsoleVerb {
     }
     let now = console.world.now
     let versions = store.history.compactMap { change -> AutoscalerPlot.Version? in
-      guard change.kind == kind, let old = change.new as? Object<HorizontalPodAutoscaler>,
-        old.uid == scaler.uid
+      guard change.kind == kind, let version = change.new as? Object<HorizontalPodAutoscaler>,
+        version.uid == scaler.uid
       else { return nil }
-      return (change.at, old)
+      return (change.at, version)
     }
     let plot = AutoscalerPlot(
       scaler, versions.isEmpty ? [(now, scaler)] : versions, now: now, since: since,

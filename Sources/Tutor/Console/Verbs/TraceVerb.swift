@@ -40,6 +40,8 @@ struct TraceVerb: ConsoleVerb {
       return console.usageError(
         self, Text("trace takes a source and a destination.", "trace 需要两个位置。"))
     }
+    // Send the probe in a copy of the world: curl for a URL, and otherwise a ping or a TCP
+    // connection. `fabric` is the simulated Linux network.
     var world = console.world
     let flags: String = options.contains("--insecure") ? "-sk" : "-s"
     let curl: [String] = ["curl", flags, "-o", "/dev/null", "-m", "10", arguments[1]]
@@ -86,6 +88,7 @@ struct TraceVerb: ConsoleVerb {
         out: Text("No frame leaves \(name).\n", "没有帧离开 \(name)。\n")[console.language]
           + trace.outcome + walk.cause(console.language), exit: 1)
     }
+    // List all frames, or else open the trace at its first hop.
     if isList {
       let words = Array(arguments.dropFirst(2))
       var listed = walk

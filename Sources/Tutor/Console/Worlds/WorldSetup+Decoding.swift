@@ -74,6 +74,8 @@ extension WorldSetup {
         }
       }
     }
+    // A laboratory is a fixed set of machines without a cluster, so the remaining sections do not
+    // apply.
     if let network = root["network"] {
       try reader.check(network, at: "network", fields: ["laboratory"])
       let text = try reader.string(network["laboratory"] ?? "", "network.laboratory")

@@ -6,6 +6,10 @@ import TranscriptFormat
 
 /// Preserves the meaning that an input had in the release that recorded it, although the answer
 /// reader and the control words have changed since.
+///
+/// `Replay` calls it for inputs of a transcript from another build. A *control word* is a command
+/// such as `hint` or `skip`. A record's `items` are the questions or tasks whose state the input
+/// changed, and `answer = TEXT` submits an answer verbatim.
 enum EarlierReading {
   /// An input that no session acts on.
   private static let ignored: String = "answer"
@@ -34,6 +38,7 @@ enum EarlierReading {
     if answer != nil, session.isPredictingAtPause { return nil }
     // The line now reads as an answer, but it was not an attempt when it was typed.
     if answer != nil { return ignored }
+    // Releases before 0.5.0 recorded no build, and ignored most of today's control words.
     guard isControlWord, provenance?.build.isEmpty == true else { return nil }
     let verb = String(record.line.narrowed.lowercased().prefix { $0 != " " })
     let isVerb =

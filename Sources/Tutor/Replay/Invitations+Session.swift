@@ -7,6 +7,10 @@ import Scoring
 import Simulation
 import Why
 
+// Collects, during a replay, the inputs that a course leads every student to type. Copy detection
+// ignores these *invited* inputs. `lines` holds the commands in the course's content, and `inputs`
+// the indexes of other invited inputs, such as answers and mistakes that have a hint
+// (`anticipates`).
 extension Invitations {
   /// Hint conditions are evaluated for only this many inputs, because that can take as long as the
   /// replay itself.

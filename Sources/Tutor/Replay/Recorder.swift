@@ -15,6 +15,7 @@ package struct Recorder: Sendable {
   private let startTime: Int64
   /// When the last event was recorded.
   private var lastEventTime: Int64
+  /// The settings as of the last record. A line records them only if they have changed.
   private var surroundings: SessionSettings
   /// The prompt that is waiting for input, and when it appeared.
   private var prompt: (text: String, time: Int64)?
@@ -22,7 +23,8 @@ package struct Recorder: Sendable {
   private var record: LineRecord?
   /// An exam's new time limit, until the next line records it.
   private var extendedMinutes: Int?
-  private var ownWords: [String] = []
+  /// The unscored answers that the next line's record will include.
+  private var unscoredAnswers: [String] = []
   /// The last heading that was recorded.
   private var heading: Heading?
   /// The choices that were open when the current line was typed.
@@ -68,6 +70,8 @@ package struct Recorder: Sendable {
     return CastEvent(milliseconds: interval, code: code, data: data).line
   }
 
+  /// Adds a record to the hash chain, and returns it as an asciicast event with kubestep's code
+  /// `k`.
   private mutating func seal(_ record: Value, at now: Int64) -> String {
     event("k", chain.seal(record).json(escapingHTML: false), at: now)
   }
@@ -106,8 +110,8 @@ package struct Recorder: Sendable {
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - startTime))
     if session.sessionSettings != surroundings { record.settings = session.sessionSettings }
     record.interpretedAnswer = reading
-    record.unscoredAnswers = ownWords
-    ownWords = []
+    record.unscoredAnswers = unscoredAnswers
+    unscoredAnswers = []
     record.names = GeneratedNames.objectNames(in: line).map {
       TypedName(String($0), in: session.console.world.api)
     }
@@ -132,7 +136,7 @@ package struct Recorder: Sendable {
   /// Keeps an answer that was not scored, for the record of the next line. At most the last ten are
   /// kept.
   package mutating func keep(words: String) {
-    ownWords = ownWords.suffix(9) + [String(words.unicodeScalars.prefix(500))]
+    unscoredAnswers = unscoredAnswers.suffix(9) + [String(words.unicodeScalars.prefix(500))]
   }
 
   /// Records a question and its reply, between two inputs.

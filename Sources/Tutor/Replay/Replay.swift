@@ -13,6 +13,9 @@ import TranscriptFormat
 /// In a lesson, each input goes to the step at which it was typed, even if the steps have changed.
 /// Unless the session is headless, screens are compared too, and the generated names of another
 /// engine are translated.
+///
+/// An *engine* is a version or build of kubestep. A *headless* session computes only the score and
+/// renders no pages. A transcript has a new *part* whenever its session restarts.
 package struct Replay: Sendable {
   package private(set) var session: any Session
   /// The first input whose points or exit code differ from the recording.
@@ -89,6 +92,7 @@ package struct Replay: Sendable {
     let line = lines[played]
     let record = line.record
     if played > lines.startIndex { screen = "" }
+    // Restore the recorded settings, step and clock, and note the state to compare with afterward.
     if var surroundings = record.settings {
       surroundings.isHeadless = isHeadless
       session.sessionSettings = surroundings
@@ -116,6 +120,7 @@ package struct Replay: Sendable {
       viewedSolutions.append((step, played))
     }
     if session.stepID != step { numbers = GeneratedNumbers() }
+    // Compare with the recording, and note whether this input affected the grade.
     let before = tally.score
     let hasScreen: Bool = !isHeadless && omittedLoads == loads
     compare(line, hasScreen: hasScreen)

@@ -3,6 +3,9 @@ import Resources
 import Store
 import TranscriptFormat
 
+// A `TypedName` is a generated name in an input, such as a pod's. Another release may generate a
+// different name, so the recorder also stores the object's kind, namespace and index among its
+// siblings, from which a replay finds it. A name's *shape* masks its generated parts: `web-*-*`.
 extension TypedName {
   /// Identifies the object that has a generated name. `kind` stays empty if there is none.
   init(_ name: String, in api: APIServer) {

@@ -74,6 +74,8 @@ package struct Mistakes {
       // The inputs of a visit are recorded under the step that it began at.
       if record.line.hasPrefix("visit") { step = nil }
       noteFiles(writtenBy: record)
+      // The item whose attempt count this input raised. An answer or a finished task is judged by
+      // its outcome. An attempt at a task that is still open needs the heuristics below.
       let tried: ScoredItem? = record.items.first {
         $0.attempts > attempts[$0.id] ?? 0
           && ![.earlier, .skipped, .unchecked].contains($0.outcome)

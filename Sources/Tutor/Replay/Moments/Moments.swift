@@ -10,6 +10,9 @@ import TranscriptFormat
 /// The list comes from the records, so it needs no replay, and no text that a learner prints or an
 /// author writes can change it. Only for a transcript from release 0.9.0 or earlier are titles and
 /// choices read from the recorded screens.
+///
+/// Each `Moment` is one such event. A transcript has a new *part* whenever its session restarts. An
+/// *item* is a scored step, question or task, and its `truth` is the correct answer.
 package struct Moments {
   /// In the order of the transcript.
   package private(set) var all: [Moment] = []
@@ -109,6 +112,8 @@ package struct Moments {
     if word == .hint, mode != "exam" { add(.hint, at: position, "") }
     if word == .solution, mode != "exam" { add(.solution, at: position, "") }
     let answered: ScoredItem? = record.items.first { $0.answer != nil }
+    // At most one of these: a wrong prediction, a wrong answer, another mistake, or an automatic
+    // hint that followed no mistake.
     if let guess = record.missedGuess {
       addWrong(guess.answer, truth: guess.truth, record, at: position)
     } else if mistakes.kinds[position - 1] == .wrong, let item = answered, let answer = item.answer

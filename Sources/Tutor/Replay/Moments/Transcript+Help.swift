@@ -4,6 +4,9 @@ import Lessons
 import Scoring
 import TranscriptFormat
 
+// Finds the help that costs no points, so that reports can list it. Each use becomes a `Moment`, an
+// event at an input that is counted from 1. A *diagnosis* is a task in which the learner must find
+// a fault.
 extension Transcript {
   /// The tutor commands that can reveal a fault that no real command would point out.
   private static let revealingVerbs: Set<String> = [
@@ -13,6 +16,7 @@ extension Transcript {
   /// The uses of free help, other than hints and questions, while a task or a question was open.
   package func freeHelp(lessons: [Lesson]) -> [Moment] {
     guard ["lesson", "quiz"].contains(start?.kind) else { return [] }
+    // Help is not reported at steps that have nothing to solve or are already finished.
     var closed = Set<String>(
       lessons.first?.steps.filter { [.text, .walk].contains($0.kind) }.map(\.id) ?? [])
     let diagnoses = Set<String>(lessons.first?.steps.filter(\.isDiagnosis).map(\.id) ?? [])

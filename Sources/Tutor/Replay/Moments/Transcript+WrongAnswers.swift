@@ -3,6 +3,10 @@ import Messages
 import Scoring
 import TranscriptFormat
 
+// Collects wrong answers for the class report, which counts the mistakes that students share. A
+// `Moment` is a notable event in a transcript, at an input that is counted from 1. Its `truth` is
+// the correct answer. A record's `missedGuess` is a wrong prediction of what the cluster would do
+// next.
 extension Transcript {
   /// The first wrong answer or prediction at each step of a lesson, by step ID, in the lesson's
   /// wording.
@@ -11,17 +15,21 @@ extension Transcript {
     for moment in moments where moment.kind == .wrong && lines.indices.contains(moment.position - 1)
     {
       let record: LineRecord = lines[moment.position - 1].record
-      // Use `answer` rather than `text`, which includes the learner's own words and could identify
+      // `moment.text` is not used, because it has the learner's own words, which could identify
       // them.
-      guard let id = moment.id, answers[id] == nil, let words = moment.answer,
-        let answer = record.missedGuess?.answer ?? record.items.lazy.compactMap(\.answer).first
+      guard let id = moment.id, answers[id] == nil, let wording = moment.answer,
+        let recordedAnswer = record.missedGuess?.answer
+          ?? record.items.lazy.compactMap(\.answer).first
       else { continue }
+      // The wording is known only in the session's language, so the other language stays empty.
       let text: Text =
         start?.settings.language == .chinese
-        ? Text("", words + (moment.truth.map { "（正确答案：\($0)）" } ?? ""))
-        : Text(words + (moment.truth.map { " (right answer: \($0))" } ?? ""), "")
+        ? Text("", wording + (moment.truth.map { "（正确答案：\($0)）" } ?? ""))
+        : Text(wording + (moment.truth.map { " (right answer: \($0))" } ?? ""), "")
+      // The key groups the same mistake across students and languages, so it uses the recorded
+      // answer, such as a choice's letter.
       answers[id] = FirstTry.Mistake(
-        key: answer + " " + (record.missedGuess?.truth ?? ""), text: text)
+        key: recordedAnswer + " " + (record.missedGuess?.truth ?? ""), text: text)
     }
     return answers
   }

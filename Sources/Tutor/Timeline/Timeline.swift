@@ -110,6 +110,7 @@ package struct Timeline: Sendable {
     let injection = branch.injections[applied].injection
     let first = world.queue.scheduledCount + 1
     var pid: Int?
+    // The world may have computed some results ahead of time, which this input could invalidate.
     world.discardForecast()
     switch injection {
     case .line(let line, let context): pid = world.start(Process(line: line, context: context))

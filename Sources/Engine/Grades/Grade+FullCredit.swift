@@ -1,5 +1,9 @@
 import Scoring
 
+// Applies an assignment's full credit for faulty items (questions or tasks) to a replay's result.
+// `isCredited` means that the score is verified and was not earned with `--solve`. The history's
+// `milestones` record each change of the score, and its `checkpoint` is an exam's score at the
+// deadline. Both are adjusted too, because late penalties are computed from them.
 extension Grade {
   /// The result as if these items had been correct from the first input on.
   package func givingFullCredit(for ids: [String]) -> Grade {

@@ -42,6 +42,8 @@ package struct InputProfile: Hashable, Sendable {
           return rows.contains { command.words.isSubset(of: $0.words) }
         }
       }
+      // An input is no evidence of copying if it is trivial, answers or solves an item, only waits
+      // or asks for help, or was suggested by the course or the screen.
       let isInvited: Bool =
         invitations.inputs.contains(index) || text.count < 3 || !text.contains(" ") && !isRejected
         || record.items.contains { $0.answer != nil || $0.outcome == .passed }

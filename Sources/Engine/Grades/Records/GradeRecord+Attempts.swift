@@ -1,6 +1,9 @@
 import Assignments
 import Messages
 
+// Counts a student's attempts. `attempts` lists the `fileCount` files that were handed in, and then
+// the attempts on a class server. Two files with the same `fingerprints.recording` are copies of
+// one attempt.
 extension GradeRecord.Work {
   /// The number of each attempt. A class server numbers its own attempts. Files are numbered in
   /// order, without counting second copies, files without input, or work for another assignment or

@@ -1,7 +1,11 @@
 import Assignments
 import Scoring
 
-/// Decides which attempts can count yet, and whether the grade has to wait for more work.
+// Decides which of a student's attempts can count yet, and whether the grade has to wait for more
+// work. The initializer of `GradeRecord` calls this. `work.attempts` lists the files that were
+// handed in, and then the attempts on a class server (*hosted*). `window` is the student's deadline
+// and limits after any accommodation, while `assignment` has the class's. `counted` is the index of
+// the attempt that determines the grade, and `earned` is its score.
 extension GradeRecord {
   /// The work that a grade is waiting for.
   enum Continuation: Sendable {
@@ -87,6 +91,7 @@ extension GradeRecord {
     // Opening the work does not reopen a decided grade.
     let isDecided: Bool = decision?.percent != nil && !candidates.contains(latest)
     let isRetry: Bool = latest > finishedAttempts.first ?? .max || isDecided
+    // Wait for a running attempt if it is the first or was granted, but not for an ordinary retry.
     if let end = end(of: latest), grade.status == .verified {
       // An exam that counts is not final while it runs, because its score can still fall.
       let isUnsettled: Bool = grade.history.isExam && latest == counted
@@ -98,6 +103,7 @@ extension GradeRecord {
         }
       if mustWait { return .attempt(end: end) }
     }
+    // Otherwise wait only for an extra attempt that was granted and can still be used.
     guard canImprove, let window, let limit = window.attempts, limit != assignment?.attempts,
       grade.attemptNumber < limit, window.schedule.phase(at: now) != .closed
     else { return nil }

@@ -3,8 +3,11 @@ import Hashing
 import Messages
 import Scoring
 
-/// Checks whether the teacher's decision still applies, and proposes decisions that would make a
-/// grade final.
+// Checks whether the teacher's decision about a student's grade still applies, and proposes
+// decisions that would make the grade final. A `Decision` sets a percentage, excuses the work, or
+// accepts (waives) flags such as `late`. Its *basis* records the work and the deadline that the
+// teacher saw. `work.decision` is the stored decision, and `decision` is nil if that is outdated.
+// `holds` are the flags that withhold the grade, and `window` is the student's own schedule.
 extension GradeRecord {
   /// A decision that would make the grade final.
   package struct Option: Sendable {

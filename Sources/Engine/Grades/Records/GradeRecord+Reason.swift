@@ -2,7 +2,10 @@ import Assignments
 import Messages
 import Scoring
 
-/// Explains a grade record in sentences.
+// Explains a student's grade in sentences, for reports and web pages. `attempt` is the attempt that
+// counts, at the index `counted`, and `earned` is its score after any late penalty. `holds` are the
+// flags that withhold the grade until the teacher makes a `decision`. `window` is the student's own
+// schedule.
 extension GradeRecord {
   /// The reason for the grade or its state, in one sentence for the teacher.
   package var reason: Text {

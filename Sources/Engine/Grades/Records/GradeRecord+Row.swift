@@ -55,6 +55,7 @@ extension GradeRecord {
       comment: comment, isHosted: work.isHosted, note: note?[language])
   }
 
+  /// Explains to the student why the grade is not the sum of its items; nil if there is no need.
   private var note: Text? {
     if let percent = earnedByUpload?.percent?.points, state == .held {
       return Text(
@@ -75,6 +76,7 @@ extension GradeRecord {
   package func rows(in language: Language, absence: Grade = Grade("")) -> [Grade] {
     var summary: GradeSummary = summary(in: language)
     summary.suggestion = suggestion(in: language)
+    // The index of each row's attempt. Nil is the row of a student without any.
     var shown: [Int?] = Array(0..<work.fileCount)
     if attempts.isEmpty || attempts.count > work.fileCount {
       let isHostedCounted: Bool = counted ?? .max >= work.fileCount
@@ -130,6 +132,7 @@ extension GradeRecord {
         + (isBest ? ", the best one" : "; a higher score does not count"),
       "共作答 \(attempts.count) 次，"
         + (isBest ? "取成绩最好的第 \(counted + 1) 次" : "取第 \(counted + 1) 次；更高的得分未计入"))
+    // If another attempt's replay was cut off, it may be the best, so report no score yet.
     guard holds.contains(where: { $0.code == .betterAttempt }), !isDecided,
       let other = work.attempts.first(where: \.isUngraded),
       let advice = other.flags.first(where: { $0.code == .notGraded })

@@ -3,6 +3,9 @@ import Messages
 import Scoring
 import Tree
 
+// Tells the teacher how to release a *held* grade, which flags such as `late` withhold. An entry
+// under `decisions` in the assignment file either accepts (waives) those flags or sets a
+// percentage. `settle` finds the flags to accept, if that is enough.
 extension GradeRecord {
   /// For a held grade, two lines: an instruction, and an entry for `decisions` that makes the grade
   /// final. Empty for other grades. The entry merges with any existing decision for the student.

@@ -3,7 +3,10 @@ import Messages
 import Scoring
 import Tree
 
-/// A replayed attempt, compared with the student's window.
+/// The replayed result of one attempt, compared with the student's *window*: the opening time,
+/// deadline and time limit after any accommodation. `GradeRecord` makes one for each attempt. The
+/// history's `milestones` record each change of the score, and `isHosted` means that a class server
+/// recorded the work.
 package struct ScheduledAttempt: Sendable {
   /// The replay's result, with the flags that the window adds.
   package private(set) var grade: Grade

@@ -30,7 +30,10 @@ package struct Upload: Sendable {
   var isWithinExtension: Bool { hasExtension && timing == .onTime }
 }
 
-/// Compares the upload's time with the times in the attempt that counts.
+// Compares the upload's time with the times in `attempt`, the attempt that counts. The platform
+// (Moodle, Canvas or Gradescope) and the assignment can each extend a deadline without the other's
+// knowledge. `window` is the student's schedule under the assignment, and `penalty` is the
+// percentage deducted for each late day.
 extension GradeRecord {
   /// Seconds by which the assignment extends the student's deadline.
   private var extraTime: Int64 {
@@ -63,6 +66,8 @@ extension GradeRecord {
     guard let attempt, !attempt.isLate, extraTime > 0, work.upload?.hasExtension == false else {
       return true
     }
+    // Without an upload time, assume that the accommodation was not used if the work was finished
+    // by the class's deadline.
     return uploadDays.first.map { $0 > 0 }
       ?? (attempt.finish <= assignment?.schedule.deadline?.unixSeconds ?? .max)
   }

@@ -13,7 +13,7 @@ extension Text {
     self.init(shown.joined(separator: ", "), shown.joined(separator: "、"))
   }
 
-  /// `1 task` or `2 tasks`.
+  /// `1 task` or `2 tasks`. `chinese` is the whole Chinese phrase, including the number.
   package init(counting count: Int, _ noun: String, _ chinese: String = "") {
     self.init("\(count) \(noun)" + (count == 1 ? "" : "s"), chinese)
   }

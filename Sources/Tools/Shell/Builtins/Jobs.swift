@@ -25,6 +25,7 @@ extension ShellInterpreter {
       let state =
         switch end.status {
         case 0: "Done"
+        case 129: "Hangup"
         case 137: "Killed"
         case 143: "Terminated"
         default: "Exit \(end.status)"

@@ -66,7 +66,9 @@ package struct HTTPRequest: Hashable, Sendable {
     (65...90).contains(byte) || byte == 95 || byte == 45
   }
 
-  /// Decodes a chunked body, and returns its data and encoded length; nil while it is incomplete.
+  /// Decodes a chunked body, and returns its data and encoded length; nil while it is incomplete
+  /// or a chunk size is invalid.
+  ///
   /// With `isPartial`, it returns the complete chunks of a body that has not ended.
   package static func chunks(_ bytes: ArraySlice<UInt8>, isPartial: Bool = false) -> (
     data: [UInt8], length: Int

@@ -1,4 +1,4 @@
-/// MD5 (RFC 1321), for the passwords that `htpasswd` and `openssl passwd -apr1` write.
+/// MD5 (RFC 1321).
 package enum MD5 {
   private static let shifts: [UInt32] = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21]
   /// The round constants: the first 32 fractional bits of abs(sin(i)) for i from 1 to 64.

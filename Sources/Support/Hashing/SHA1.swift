@@ -1,4 +1,4 @@
-/// SHA-1 (FIPS 180-4, section 6.1), used for the key identifiers in certificates.
+/// SHA-1 (FIPS 180-4, section 6.1).
 package enum SHA1 {
   package static func bytes(of input: some Collection<UInt8>) -> [UInt8] {
     var state: [UInt32] = [0x6745_2301, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476, 0xc3d2_e1f0]

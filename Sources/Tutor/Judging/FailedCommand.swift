@@ -19,7 +19,7 @@ package struct FailedCommand {
   /// Empty if the line failed as a whole, as with a syntax error or a tutor command.
   package let words: [String]
   package let exit: Int32
-  /// True if the line branches on the exit code, or prints it.
+  /// True if the line branches on the exit code and then exits with 0, or prints the code.
   package private(set) var isHandled: Bool = false
   /// True if another command ran it, such as `kubectl exec` or the tutor's `on MACHINE COMMAND`.
   package private(set) var isNested: Bool = false

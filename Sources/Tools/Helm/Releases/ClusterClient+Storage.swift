@@ -57,6 +57,7 @@ extension ClusterClient {
   }
 
   /// Stores a new revision, after deleting the oldest ones beyond `limit` (0 for no limit).
+  /// The deployed revision is never deleted.
   mutating func create(_ release: HelmRelease, after history: [HelmRelease], limit: Int)
     throws(Halt)
   {

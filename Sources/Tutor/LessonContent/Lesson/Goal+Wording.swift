@@ -5,7 +5,7 @@ import Messages
 /// Formats a task's goals as the checklist that the learner sees. A goal is a list of checks with
 /// an optional description, and a `Judgment` says which goals are met.
 extension Goal {
-  /// The author's wording as Markdown; nil for a plain check.
+  /// The author's wording as Markdown; nil for a plain check or invalid Markdown.
   package func block(in language: Language) -> Block? {
     guard let text else { return nil }
     let document = MarkdownDocument(text[language])

@@ -9,7 +9,8 @@ package struct QuestionBank: Sendable {
 
   init() {}
 
-  /// Detects the format from the content. Throws only for a YAML file that cannot be parsed at all.
+  /// Detects the format from the content. Throws only for a YAML file that is unusable as a whole:
+  /// invalid syntax, an unknown `format`, or `questions` that is not a list.
   package init(_ text: String, file: String, language: Language) throws(LessonProblem) {
     let lines = Self.lines(of: text)
     if lines.contains(where: { $0.hasPrefix("questions:") }),

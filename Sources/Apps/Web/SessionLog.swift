@@ -22,6 +22,7 @@ package struct SessionLog {
     var picture: String = ""
   }
 
+  /// The most turns that a reloaded page shows. Older ones are only in the transcript.
   private static let turnLimit: Int = 100
   /// The most bytes of preformatted text in one turn, and in all turns.
   private static let bytesPerTurn: Int = 256 << 10

@@ -10,7 +10,9 @@ import Tree
 /// The `Fabric` is the whole simulated Linux network. Each of its machines has a root network
 /// namespace, and *guest* namespaces for pods, containers and `ip netns`.
 struct NetworkExcerpt {
+  /// The most machines to draw. Those on a packet's path come first.
   private static let machineLimit: Int = 6
+  /// The most guest namespaces to draw on one machine.
   private static let namespaceLimit: Int = 4
 
   private var spaces: [NetworkNamespace] = []

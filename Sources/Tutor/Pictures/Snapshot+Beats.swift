@@ -8,6 +8,7 @@ import Tree
 // Summarizes a command's changes for the web page: a few *beats* (key changes that are animated in
 // order), and a sentence about the outcome.
 extension Snapshot {
+  /// The most changes that the page animates after one command.
   private static let beatLimit: Int = 4
   /// The most significant kinds of change, in order. All other kinds rank below them.
   private static let beatKinds: [VisibleChange.Kind] = [

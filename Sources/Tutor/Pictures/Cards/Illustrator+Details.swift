@@ -97,6 +97,7 @@ extension Illustrator {
   }
 
   /// Adds a CronJob's last six scheduled times since its oldest Job, and whether each has a Job.
+  /// The list goes back no further than a day.
   private func addRuns(of cron: Object<CronJob>, to card: inout Card) {
     // A Job's name ends with its scheduled time in minutes.
     let started: [Int64] = world.api.store.tables[Catalog.index(of: Job.self)]

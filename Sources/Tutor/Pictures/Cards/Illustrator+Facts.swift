@@ -221,6 +221,7 @@ extension Illustrator {
       guard let desired = progress.split(separator: "/").last else { break }
       card.state = say("wants \(desired)", "期望 \(desired) 个")
     }
+    // A card has room for seven facts. A longer list shows six and the number of the rest.
     let more = Card.Fact(text: "+\(card.facts.count - 6)")
     if card.facts.count > 7 { card.facts = card.facts.prefix(6) + [more] }
     if record.isBeingDeleted { card.state = "Terminating" }

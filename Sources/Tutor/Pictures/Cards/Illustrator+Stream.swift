@@ -6,6 +6,7 @@ import Snapshots
 // loop to show customer traffic. A card is the box of one thing in the picture, and `stage` holds
 // the page's choices. A `RequestTally` groups the requests that took the same path.
 extension Illustrator {
+  /// The number of requests that are sent for each picture.
   private static let sampleSize: Int = 12
   /// Limits the distinct response headings, because each server may respond with its own name.
   private static let headingLimit: Int = 3

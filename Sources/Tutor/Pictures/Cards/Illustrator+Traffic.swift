@@ -12,6 +12,9 @@ import Wire
 // how far one request got (`stages`), where a packet was dropped, and a proxy's `decision`. A
 // `RequestTally` counts requests that took the same path. `stage` holds the web page's context, and
 // `snapshot.hidesCauses` is set while the learner must find a fault unaided.
+//
+// A path omits ARP, DNS, tunnels and machines that only forward packets. If a request to a Service
+// goes to a node that is cut off, its path ends at the Service or the load balancer.
 extension Illustrator {
   /// The command that a simulated customer runs. It accepts any certificate and times out after two
   /// seconds.

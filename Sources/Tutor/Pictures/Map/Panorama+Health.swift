@@ -37,6 +37,8 @@ extension Panorama {
     return phases[record.tree.text(".status.phase")]
   }
 
+  /// Health follows the status text. A pod that keeps restarting after exit code 0 is therefore
+  /// pending while its status is `Completed`, and down while it is `CrashLoopBackOff`.
   private static func health(ofPod pod: Object<Pod>, state: String, in api: APIServer) -> Health {
     if pod.status.phase == "Succeeded" { return .ok }
     if state == "Running", pod.status.isReady, !isLost(pod, in: api) { return .ok }

@@ -1,4 +1,4 @@
-/** The magnifications that a stage tries, on top of the pane's own. */
+/** The magnifications that a stage tries, on top of the pane's own. None is below 1, so text never shrinks below its 12 px. */
 const STEPS = [1.6, 1.35, 1.15, 1];
 /** In a larger pane, every picture is magnified, up to `most` times. */
 const PANE = { w: 720, h: 530, most: 1.3 };

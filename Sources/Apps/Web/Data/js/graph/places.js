@@ -4,6 +4,7 @@ import { makeGraph, slotKey } from "./model.js";
 
 /** More cards than this are folded without trying to fit them. */
 const MOST_CARDS = { focus: 48, cluster: 600, objects: 120 };
+/** The most cards that a click on a count of hidden cards reveals, unless the view's own limit is higher. */
 const MOST_UNFOLDED = 300;
 /** In a picture that does not fit, more pods than this on a node or of an owner are grouped. */
 const MOST_PODS = 6;

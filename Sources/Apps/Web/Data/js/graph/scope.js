@@ -58,6 +58,8 @@ export class Scope {
     });
     const cards = shown.filter(({ id, thing }) => thing || shown.some(({ parent }) => parent === id));
     const nodes = cards.filter(({ icon }) => icon === "Node").length;
+    // A node or an owner shows up to 6 pods before they are grouped. That drops to 3 with more than 4 nodes,
+    // and to 2 with more than 12 nodes, or with more than 100 cards in a scene without nodes.
     return groupPods(groupHistory(makeGraph(cards, graph.links)), nodes > 12 || (!nodes && cards.length > 100) ? 2 : nodes > 4 ? 3 : 6);
   }
 

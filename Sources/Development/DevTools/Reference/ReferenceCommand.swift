@@ -47,6 +47,7 @@ struct ReferenceCommand: ParsableCommand {
     page.addPromptCommands()
     page.addExitCodes()
     page.addEnvironment()
+    page.addGradeFlags()
     Output.write(page.markdown)
   }
 }

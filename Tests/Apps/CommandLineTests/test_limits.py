@@ -8,6 +8,12 @@ from support import ROOT, run
 
 PAGE = (ROOT / "docs/reference/limits.md").read_text()
 TOPICS = re.findall(r"(?m)^- \[.+\]\(#.+\): `(.+)`$", PAGE)
+DIFFERENCES = (ROOT / "Sources/Development/DevTools/Data/differences.txt").read_text()
+# Each topic's entries, as the items of a Markdown list.
+LISTS = {
+    topic: re.sub(r"(?m)^(?=.)", "- ", entries)
+    for topic, entries in re.findall(r"(?m)^\[(.+)\]\n((?:.+\n)+)", DIFFERENCES)
+}
 CONTAINER = {"name": "a", "image": "nginx"}
 UNDESCRIBED = "documentation describes it"
 GENERIC = re.compile(
@@ -37,7 +43,7 @@ def linux_scripts():
 
 def test_page_is_short():
     assert [line for line in PAGE.splitlines() if len(line) > 400] == []
-    assert len(PAGE) < 65_000
+    assert len(PAGE) < 85_000
     assert len(TOPICS) == len(re.findall(r"(?m)^## ", PAGE)) > 0
 
 
@@ -71,6 +77,20 @@ def test_no_row_is_generic(topic):
     rows = re.findall(r"(?m)^- .+", run("reference", "--limits", topic).stdout)
     assert rows
     assert [row for row in rows if GENERIC.search(row) and not CATCH_ALL.match(row)] == []
+
+
+@pytest.mark.parametrize("topic", LISTS)
+def test_a_topic_ends_with_its_differences(topic):
+    ending = "## Differences that get no note\n\n" + LISTS[topic]
+    sections = dict(zip(TOPICS, re.split(r"\n## ", PAGE)[1:], strict=True))
+    assert sections[topic].endswith(ending)
+    assert run("reference", "--limits", topic).stdout.endswith(ending)
+
+
+def test_each_difference_is_listed_once():
+    entries = re.findall(r"(?m)^[^#\[\n].*", DIFFERENCES)
+    assert entries
+    assert [entry for entry in entries if PAGE.count(f"\n- {entry}\n") != 1] == []
 
 
 def test_unknown_topic_lists_the_topics():

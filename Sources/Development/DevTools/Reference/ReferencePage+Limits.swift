@@ -19,6 +19,22 @@ struct LimitsTopic {
   /// The tables that describe single flags, which only the topic's own listing shows.
   var flags: [FlagTable] = []
 
+  /// The known differences from a real system that get no note, in Markdown.
+  var differences: [String] { Self.differencesByTopic[name] ?? [] }
+
+  private static let differencesByTopic: [String: [String]] = {
+    let names: [String] = all.map(\.name)
+    var topic: String?
+    return RowFile("differences.txt", text: EmbeddedFiles.text).read(into: [:]) { entries, row in
+      if let heading = row.heading {
+        topic = try heading.name("topic", among: names)
+        return
+      }
+      guard let topic else { throw row.problem("no topic") }
+      entries[topic, default: []].append(row.text)
+    }
+  }()
+
   static var all: [LimitsTopic] {
     let clients: FlagTables = .clients
     return [
@@ -80,7 +96,8 @@ extension ReferencePage {
     var page = ReferencePage()
     page.heading(1, "What is not simulated")
     page.paragraph(
-      "Everything on this page gets a `kubestep: not simulated` note, which says what the real feature does and what to try instead. "
+      "Everything in the tables gets a `kubestep: not simulated` note, which says what the real feature does and what to try instead. "
+        + "The list after each table has known differences from real systems that get no note. These lists are not complete. "
         + "[What the model simulates](simulation.md) gives an overview.")
     page.paragraph(
       "This page leaves out individual flags. `kubestep reference --limits TOPIC` lists those too, and describes each name in a row that says \"Varies.\" "
@@ -97,11 +114,12 @@ extension ReferencePage {
         return cells.isEmpty ? [] : [["**\(table.title)**", "", ""]] + cells
       }
       page.table(columns: ["Not simulated", "On a real system", "In kubestep"], rows)
+      page.addDifferences(of: topic, headingLevel: 3)
     }
     return page
   }
 
-  /// Every name of a topic, with its whole note.
+  /// Every name of a topic, with its whole note, and then the topic's differences.
   static func limits(of topic: LimitsTopic) -> ReferencePage {
     var page = ReferencePage()
     page.heading(1, topic.title)
@@ -111,7 +129,14 @@ extension ReferencePage {
       page.paragraph(
         table.rows.map { item(code($0.names), [$0.real, $0.instead]) }.joined(separator: "\n"))
     }
+    page.addDifferences(of: topic, headingLevel: 2)
     return page
+  }
+
+  private mutating func addDifferences(of topic: LimitsTopic, headingLevel: Int) {
+    guard !topic.differences.isEmpty else { return }
+    heading(headingLevel, "Differences that get no note")
+    paragraph(topic.differences.map { "- " + $0 }.joined(separator: "\n"))
   }
 
   /// Whether a name is a flag, alone or after its command, as in `diff --prune`.

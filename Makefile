@@ -53,7 +53,7 @@ uninstall:
 	@scripts/install "$(DESTINATION)" --remove
 
 reference:
-	@$(VENV)/python scripts/field_descriptions.py > Sources/Apps/CLI/Data/field-descriptions.json
+	@$(VENV)/python scripts/field_tables.py > docs/reference/fields.md
 	@$(FIND_PROGRAM) && "$$KUBESTEP" reference --lang en > docs/reference/commands.md \
 	  && "$$KUBESTEP" reference --limits --lang en > docs/reference/limits.md \
 	  && for name in $$("$$KUBESTEP" schema); do "$$KUBESTEP" schema $$name > docs/schemas/$$name.schema.json; done

@@ -88,7 +88,7 @@ def test_the_course_and_the_scaffold_are_valid():
         assert jsonschema.exceptions.best_match(found) is None, path
 
 
-def test_every_field_has_its_description_from_the_reference():
+def test_every_field_has_a_description():
     def properties(value):
         if isinstance(value, dict):
             yield from value.get("properties", {}).items()
@@ -96,8 +96,12 @@ def test_every_field_has_its_description_from_the_reference():
             yield from properties(item)
 
     assert [name for name, field in properties(schemas()) if not field.get("description")] == []
-    current = subprocess.check_output([sys.executable, ROOT / "scripts/field_descriptions.py"], text=True)
-    assert current == (ROOT / "Sources/Apps/CLI/Data/field-descriptions.json").read_text(), "make reference"
+
+
+def test_the_page_of_fields_is_current():
+    """The script also fails if a field has no description, or a description has no field."""
+    current = subprocess.check_output([sys.executable, ROOT / "scripts/field_tables.py"], text=True)
+    assert current == (ROOT / "docs/reference/fields.md").read_text(), "run: make reference"
 
 
 def test_the_published_files_are_current():

@@ -15,11 +15,6 @@ struct SchemaCommand: ParsableCommand {
   private static let source: Value =
     (try? StrictYAML.document(EmbeddedFiles.text("schemas.yaml") ?? "").value) ?? .null
 
-  /// Field descriptions by path, such as `pause.inspect.command`. `make reference` extracts them
-  /// from the reference manual.
-  private static let descriptions: Value =
-    (try? Value(json: EmbeddedFiles.text("field-descriptions.json") ?? "")) ?? .null
-
   @Argument(help: .localized("The kind of file (default: list the kinds).", "文件的种类（默认列出所有种类）。"))
   var name: String?
   @Option(help: .language) var lang: String?
@@ -42,7 +37,7 @@ struct SchemaCommand: ParsableCommand {
       let next: String = names[rows.count]
       rows.append(
         "\"\(next)\": "
-          + expand(source["types"]?[next] ?? .null, at: next, &names).json(escapingHTML: false))
+          + expand(source["types"]?[next] ?? .null, at: [next], &names).json(escapingHTML: false))
     }
     return """
       {"$schema": "http://json-schema.org/draft-07/schema#", "title": "kubestep \(name)",
@@ -54,7 +49,9 @@ struct SchemaCommand: ParsableCommand {
   }
 
   /// Expands the short forms that the data file describes, and collects the names that they refer to.
-  private static func expand(_ type: Value, at path: String, _ names: inout [String]) -> Value {
+  ///
+  /// - Parameter path: the name of a type, and then the fields that lead from it to `type`.
+  private static func expand(_ type: Value, at path: [String], _ names: inout [String]) -> Value {
     if let name = type.string {
       let bounds: [Int64] = name.split(separator: "..").compactMap { Int64($0) }
       if bounds.count == 2 {
@@ -79,13 +76,19 @@ struct SchemaCommand: ParsableCommand {
     var required: [Value] = []
     for key in type.object?.names ?? [] {
       let field = String(key.prefix { $0 != "!" })
-      properties[field] = expand(type[key] ?? .null, at: path + "." + field, &names)
-      properties[field]?["description"] = descriptions[path + "." + field]
+      properties[field] = expand(type[key] ?? .null, at: path + [field], &names)
+      properties[field]?["description"] = description(at: path + [field])
       if field != key { required.append(.string(field)) }
     }
     return [
       "type": "object", "properties": properties, "required": .array(required),
       "additionalProperties": false,
     ]
+  }
+
+  /// The description of the field at a path such as `["pause", "inspect", "command"]`.
+  private static func description(at path: [String]) -> Value? {
+    let field: String = path.dropFirst().joined(separator: ".")
+    return source["descriptions"]?[path[0]]?[field]
   }
 }

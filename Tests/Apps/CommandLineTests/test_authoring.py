@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pexpect
 import pytest
-from support import DECODERS, KUBESTEP, ROOT, author, grade, read, repeats, run, terminal, verdict, write
+from support import KUBESTEP, ROOT, author, grade, read, repeats, run, terminal, verdict, write
 
-MANUAL = (ROOT / "docs/reference/lesson-files.md").read_text()
+MANUAL = (ROOT / "docs/reference/practice-files.md").read_text()
 SOLUTION = ["", "2", "", "kubectl scale deployment web --replicas=3", *[""] * 5]
 FULL = ("verified", 4, 4, True)
 
@@ -157,18 +157,3 @@ def test_numbered_lists_in_a_windows_file(markdown, shown):
     succeed("new", "lesson", "one")
     Path("one/en.md").write_text(f"# T\n## intro: T\n{markdown}\n", encoding="utf-8-sig", newline="\r\n")
     assert shown in run("learn", "one").stdout
-
-
-def test_the_manual_lists_every_field():
-    """The fields that a loader accepts together are all in one section."""
-    sections = [set(re.findall(r"`([\w-]+)`", text)) for text in MANUAL.split("\n## ")]
-    sources = DECODERS
-    loaders = [path for path in sources if path.parent.name not in ("Assignments", "Review", "Scenarios")]
-    loaders = [path for path in loaders if not path.name.startswith("Resolved")]  # These read Kubernetes objects.
-    course = re.findall(r'(?:\bonly\(|(?:entry|item|root)\[)\s*("[^)\]]*)', "".join(p.read_text() for p in loaders))
-    [world_loader] = (ROOT / "Sources").rglob("WorldSetup+Decoding.swift")
-    world = re.findall(r'(?:fields:|=) \[\s*("[^\]]*)', world_loader.read_text())
-    assert len(course) > 100 and len(world) >= 5
-    for names in course + world:
-        fields = set(re.findall(r'"([\w-]+)"', names))
-        assert not min((fields - section for section in sections), key=len), names

@@ -284,11 +284,11 @@ def test_the_course_teaches_by_walks():
     assert max(part["minutes"] for lesson in lessons for part in lesson["parts"]) <= 25
 
 
-def test_the_authoring_guide_lists_every_change_that_a_walk_can_wait_for():
+def test_the_manual_lists_every_change_that_a_walk_can_wait_for():
     write_walk({**WALK, "pauses": [{"id": "down", "event": {"change": "nonsense"}}]})
     result = run("check", "--quick", "walk")
     kinds = set(re.findall(r"[a-z-]+", result.stdout.split("created", 1)[1].split("\n")[0]))
-    guide = (ROOT / "docs/reference/lesson-files.md").read_text()
+    guide = (ROOT / "docs/reference/checks.md").read_text()
     assert len(kinds) > 40
     assert {kind for kind in kinds if f"`{kind}`" not in guide} <= {"fault", "packet", "dropped", "not", "nonsense"}
 

@@ -90,7 +90,7 @@ def test_other_exams_draw_the_same_tasks(topic, last):
 
 def author(**changes):
     """Writes a lesson folder with the manual's example, and changes fields of its fault."""
-    manual = (ROOT / "docs/reference/lesson-files.md").read_text()
+    manual = (ROOT / "docs/reference/practice-files.md").read_text()
     [task] = yaml.safe_load(re.search(r"(?s)```yaml\n(- id: fix-web.*?)```", manual)[1])
     task["faults"][0].update(changes)
     lesson = {"id": "demo", "version": 1, "title": "Demo", "minutes": 1, "steps": [{"id": "a", "kind": "text"}]}

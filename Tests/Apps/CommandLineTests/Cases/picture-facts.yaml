@@ -30,7 +30,7 @@
     - {run: changes, out: DNS response from kube-dns, lacks: '\blan\b'}
 
 - id: network-edits-are-changes
-  source: docs/reference/lesson-files.md
+  source: docs/reference/checks.md, "Events"
   world: netlab-vxlan
   steps:
     - on node1 ip link set flannel.1 mtu 1400

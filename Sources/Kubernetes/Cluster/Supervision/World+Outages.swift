@@ -74,6 +74,7 @@ extension World {
     let status = Evidence.on(host, "systemctl status \(name) --no-pager", shows: "Active: ")
     if case .kubelet(let node) = component, let reason = idleKubelet(on: node) { return reason }
     let last: UnitLog.Change? = unitLog.lastIndex(name, on: host).map { unitLog.entries[$0].change }
+    if last == .stopped, name == "kubelet", needsKubeadm(host) { return resetKubelet(on: host) }
     if last == .stopped, kubelets[host] != nil, !enabledUnits(on: host).contains(name + ".service")
     {
       return Reason(
@@ -125,6 +126,59 @@ extension World {
         "在 \(machine) 上运行 kubeadm init 或 kubeadm join"))
   }
 
+  /// True if a machine of a kubeadm cluster lacks both files that kubeadm writes for its kubelet,
+  /// as it does after `kubeadm reset`.
+  private func needsKubeadm(_ machine: String) -> Bool {
+    guard controlPlane != nil else { return false }
+    let paths: [String] = [NodePaths.kubeletConfig, "/etc/kubernetes/kubelet.conf"]
+    return !paths.contains { hasFile($0, on: machine) }
+  }
+
+  private func hasFile(_ path: String, on machine: String) -> Bool {
+    (try? fileView(at: .host(machine)).find(path, files)) != nil
+  }
+
+  /// Advises the kubeadm command that makes a machine a node.
+  private func kubeadmAdvice(for machine: String) -> Text {
+    let planes: [String] = controlPlane?.nodes ?? []
+    let manifest: String = StaticPodManifests.directory + "/kube-apiserver.yaml"
+    let hasCluster: Bool = planes.contains { !needsKubeadm($0) && hasFile(manifest, on: $0) }
+    var command: String = "kubeadm join"
+    if planes.contains(machine) {
+      command = hasCluster ? "kubeadm join --control-plane" : "kubeadm init"
+    }
+    return Text("Set up \(machine) with \(command)", "用 \(command) 配置 \(machine)")
+  }
+
+  /// Explains a stopped kubelet that has no configuration, although its Node still exists.
+  private func resetKubelet(on machine: String) -> Reason {
+    Reason(
+      .component(.kubelet(machine)), .missing(.file(NodePaths.kubeletConfig)),
+      Text(
+        "The kubelet on \(machine) is stopped and has no configuration, as after kubeadm reset",
+        "\(machine) 上的 kubelet 已停止，而且没有配置文件，运行 kubeadm reset 之后就是这种状态"),
+      fix: kubeadmAdvice(for: machine),
+      evidence: [Evidence.on(machine, "sudo ls /etc/kubernetes").lacking("kubelet.conf")])
+  }
+
+  /// Explains a control plane component whose static pod has no manifest.
+  private func missingManifest(of part: ControlPlane.Part, _ path: String) -> Reason {
+    let folder: String = StaticPodManifests.directory
+    var sentence: Text = Text(
+      "\(folder) on \(part.node) has no manifest for \(part.container), so the kubelet does not run it",
+      "\(part.node) 的 \(folder) 中没有 \(part.container) 的清单，因此 kubelet 不会运行它")
+    var fix: Text = Text("Put \(path) back", "把 \(path) 放回原处")
+    if needsKubeadm(part.node) {
+      sentence = Text(
+        "\(part.node) is new or was reset, so it has no manifest for \(part.container)",
+        "\(part.node) 是新机器或已被重置，因此没有 \(part.container) 的清单")
+      fix = kubeadmAdvice(for: part.node)
+    }
+    return Reason(
+      .component(part.component), .missing(.file(path)), sentence, fix: fix,
+      evidence: [Evidence.on(part.node, "sudo ls " + folder).lacking(part.container + ".yaml")])
+  }
+
   /// A containerd that is not installed, or that runs without its CRI plugin.
   private func unusableRuntime(on node: String) -> Reason? {
     let component = Component.unit("containerd", on: node)
@@ -159,18 +213,7 @@ extension World {
       evidence: [.on(part.node, "sudo crictl ps -a")])
     guard let pod = kubelets[part.node]?.statics[part.pod]?.pod else {
       return symptom.because(
-        manifestProblems(on: part.node).first
-          ?? Reason(
-            subject, .missing(.file(path)),
-            Text(
-              "\(StaticPodManifests.directory) on \(part.node) has no manifest for \(part.container), so the kubelet does not run it",
-              "\(part.node) 的 \(StaticPodManifests.directory) 中没有 \(part.container) 的清单，因此 kubelet 不会运行它"
-            ),
-            fix: Text("Put \(path) back", "把 \(path) 放回原处"),
-            evidence: [
-              .on(part.node, "sudo ls " + StaticPodManifests.directory).lacking(
-                part.container + ".yaml")
-            ]))
+        manifestProblems(on: part.node).first ?? missingManifest(of: part, path))
     }
     let overrides: [Reason] = overriddenManifests(on: part.node, of: pod.key)
     if let reason = overrides.first(where: { $0.severity == .fault }) {

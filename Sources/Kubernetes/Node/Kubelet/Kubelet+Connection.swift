@@ -34,6 +34,9 @@ struct KubeletConnection: Sendable {
   /// True from a restart until the Node has been read. If the Node is gone, the kubelet registers
   /// it again.
   var isRegistering = false
+  /// True from a restart until the kubelet has seen its Node, or a request has failed. Mirror pods
+  /// wait meanwhile, because the Node that would own them may have been deleted.
+  var defersMirrors: Bool = false
 }
 
 extension Kubelet {
@@ -42,6 +45,8 @@ extension Kubelet {
   mutating func handleResponse(_ response: Response, _ ticket: Ticket, _ effects: inout Effects) {
     connection.isFailing = response.failure?.isTransient == true
     if connection.isFailing {
+      // The periodic status sync creates the mirror pods after an outage.
+      connection.defersMirrors = false
       switch ticket {
       case .report: connection.hasLostReports = true
       case .registration: connection.hasLostRegistration = true

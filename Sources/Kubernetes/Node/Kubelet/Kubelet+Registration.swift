@@ -20,6 +20,7 @@ extension Kubelet {
   mutating func receiveNode(_ response: Response, _ effects: inout Effects) {
     let node = response.record as? Object<Node>
     reports.setNode(node)
+    createDeferredMirrors(&effects)
     watchNode(from: node?.metadata.resourceVersion ?? "", &effects)
     let isRegistering = connection.isRegistering
     connection.isRegistering = false

@@ -10,6 +10,7 @@ extension Kubelet {
   mutating func startAgain(_ effects: inout Effects) {
     reads = [:]
     connection = KubeletConnection(hasStarted: true)
+    connection.defersMirrors = true
     for uid in workers.values.map(\.uid).sorted(by: { $0.precedes($1) }) {
       withWorker(uid) { $0.recover(&$1, &effects) }
     }

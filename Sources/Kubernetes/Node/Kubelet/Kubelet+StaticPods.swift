@@ -64,7 +64,7 @@ extension Kubelet {
   private mutating func createMirror(
     of uid: String, isRetry: Bool = false, _ effects: inout Effects
   ) {
-    guard let pod = statics[uid]?.pod else { return }
+    guard !connection.defersMirrors, let pod = statics[uid]?.pod else { return }
     var metadata = pod.metadata
     metadata.uid = ""
     metadata.annotations[StaticPod.mirror] = uid
@@ -105,6 +105,13 @@ extension Kubelet {
     for uid in staticUIDs where statics[uid]?.mirrorMetadata == nil && workers[uid] != nil {
       createMirror(of: uid, isRetry: isRetry, &effects)
     }
+  }
+
+  /// Creates the mirror pods that waited for the Node after a restart (`getNodeUID`).
+  mutating func createDeferredMirrors(_ effects: inout Effects) {
+    guard connection.defersMirrors, reports.node != nil else { return }
+    connection.defersMirrors = false
+    createMissingMirrors(&effects)
   }
 
   /// Handles a watch event for a mirror pod. A deleted mirror is created again, and the static pod

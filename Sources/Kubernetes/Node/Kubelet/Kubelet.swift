@@ -139,7 +139,8 @@ package struct Kubelet: Sendable {
 
   mutating func receive(_ notice: WatchEvent, _ effects: inout Effects) {
     if notice.kind == Catalog.nodes {
-      return reports.setNode(notice.type == .deleted ? nil : notice.record as? Object<Node>)
+      reports.setNode(notice.type == .deleted ? nil : notice.record as? Object<Node>)
+      return createDeferredMirrors(&effects)
     }
     guard let pod = notice.record as? Object<Pod> else { return }
     receive(notice.type, pod, &effects)

@@ -64,3 +64,26 @@
   - {run: ssh control-plane sudo kubeadm token create aaaaaa.bbbbbbbbbbbbbbbb}
   - *join
   - {run: why, out: "^Cause: .*not the hash of this cluster's CA"}
+- id: after-a-reset
+  source: https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
+  world: kubeadm
+  steps:
+  - {run: ssh node-1 kubeadm reset -f; sleep 60}
+  - {run: why node/node-1, out: '^Fix: Set up node-1 with kubeadm join\.', lacks: systemctl start}
+  - {run: ssh node-1 $(ssh control-plane kubeadm token create --print-join-command); sleep 30}
+  - {run: kubectl get node node-1, out: ' Ready'}
+  - {run: ssh control-plane kubeadm reset -f}
+  - {run: kubectl get nodes, exit: 1}
+  - {run: why, out: '^Fix: Set up control-plane with kubeadm init\.', lacks: yaml back}
+- id: control-plane-node-rejoins
+  source: CreateMirrorPod in pkg/kubelet/pod/mirror_client.go, which needs the UID of the current Node
+  world: ha
+  steps:
+  - {run: ssh cp-3 kubeadm reset -f; sleep 60}
+  - {run: why node/cp-3, out: '^Fix: Set up cp-3 with kubeadm join --control-plane\.'}
+  - {run: kubectl delete node cp-3; sleep 90}
+  - {run: key=$(ssh cp-1 kubeadm init phase upload-certs --upload-certs | tail -1)}
+  - {run: kubectl get pods -n kube-system -w --output-watch-events > events &}
+  - {run: ssh cp-3 $(ssh cp-1 kubeadm token create --print-join-command) --control-plane --certificate-key $key; sleep 30}
+  - {run: kubectl get pod -n kube-system kube-scheduler-cp-3, out: 1/1 +Running}
+  - {run: grep -c 'ADDED.*kube-scheduler-cp-3' events, out: ^1$}

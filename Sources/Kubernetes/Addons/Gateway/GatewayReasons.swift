@@ -72,6 +72,7 @@ extension CustomObject {
     }
     let failure: Value? = relevant.first { $0["status"] != "True" }
     if failure == nil, !all.isEmpty { return nil }
+    if let reason = missingGrant(among: relevant, api) { return reason }
     let reason: String = failure?["reason"]?.string ?? ""
     let message: String = failure?["message"]?.string ?? "Waiting for controller"
     let field: String? = Self.listenerFields[reason]
@@ -92,6 +93,31 @@ extension CustomObject {
         "\(title)（使用 \(parent.title)）没有生效：\(message)\(detail)"),
       evidence: [.describe(self, shows: reason)]
     ).blocked(by: failure == nil || reason == "InvalidListener" ? [.init(parent)] : [])
+  }
+
+  /// Explains an HTTPRoute whose only problem is a backend that no ReferenceGrant permits. Such a
+  /// route is still accepted.
+  private func missingGrant(among conditions: [Value], _ api: APIServer) -> Reason? {
+    let refusal: String = "RefNotPermitted"
+    let failures: [Value] = conditions.filter { $0["status"] != "True" }
+    guard resource.kind == "HTTPRoute", failures.allSatisfy({ $0["reason"]?.string == refusal }),
+      let message = failures.first?["message"]?.string
+    else { return nil }
+    let words: [Substring] = message.split(separator: " ")
+    let services: [ObjectKey] = proxyRules(api).map(\.service)
+    guard let service = services.first(where: { words.contains($0.text[...]) }) else { return nil }
+    var reason: Reason = Reason(
+      .init(self), .invalid(.field("spec.rules"), value: refusal),
+      Text(
+        "No ReferenceGrant lets \(title) use Service \(service.text), so requests for that backend get status 500",
+        "没有 ReferenceGrant 允许 \(title) 使用 Service \(service.text)，因此发往该后端的请求会得到 500"),
+      fix: Text(
+        "Create a ReferenceGrant in \(service.namespace), from HTTPRoutes in \(namespace) to the Service \(service.name)",
+        "在 \(service.namespace) 中创建 ReferenceGrant，允许 \(namespace) 中的 HTTPRoute 引用 Service \(service.name)"
+      ),
+      evidence: [.describe(self, shows: refusal)])
+    reason.isFixedElsewhere = true
+    return reason
   }
 
   /// The listener field that a route conflicts with, by condition reason.

@@ -54,3 +54,9 @@
   - {run: why httproute/upgrade, lacks: Service}
   - {run: "on lan curl -sS https://tea.example/", err: self-signed, exit: 60}
   - {run: why, out: 'fails\s+verification:\s+self-signed', lacks: 'not\s+valid'}
+  - kubectl delete referencegrant routes -n bookshop
+  - {run: "on lan curl -skI https://tea.example/", out: HTTP/2 500}
+  - run: why
+    out: ['^Cause: No ReferenceGrant lets HTTPRoute secure', '^Fix: Create a ReferenceGrant in bookshop']
+    lacks: ['not\s+in\s+effect', '^Origin']
+  - {run: why httproute/secure, out: '^Cause: No ReferenceGrant lets HTTPRoute secure'}

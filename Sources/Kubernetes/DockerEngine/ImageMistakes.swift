@@ -16,7 +16,9 @@ extension DockerEnvironment {
     }
     if local.contains(requested.text) {
       let advice: Text =
-        pushed ?? Text("Nodes pull from registries, so push it to one.", "节点从镜像仓库拉取镜像，请先把它推送到仓库。")
+        pushed
+        ?? Text(
+          "Other machines pull from registries, so push it to one.", "其他机器从镜像仓库拉取镜像，请先把它推送到仓库。")
       return Limitation(
         mistake: Text(
           "The image \(requested.text) exists only in a Docker engine and was never pushed. \(advice.english)",

@@ -45,3 +45,11 @@
   - {run: "docker run nginx:alpine -g 'daemon off;'", err: 'exec: line 47: illegal option -g$', exit: 2}
   - {run: why, out: '^Cause: .*option -g in place of a program'}
   - {run: docker ps -a --no-trunc, out: "\"/docker-entrypoint.sh -g 'daemon off;'\""}
+
+- id: image-on-another-docker-host
+  source: https://docs.docker.com/reference/cli/docker/container/run/#pull
+  world: docker
+  steps:
+  - docker pull nginx:1.27
+  - docker tag nginx:1.27 shop:1
+  - {run: 'docker -H ssh://server-1 run -d shop:1', err: pull access denied, exit: 125, notes: Other machines pull from registries}

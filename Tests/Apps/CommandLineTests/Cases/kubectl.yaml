@@ -111,3 +111,11 @@
   - kubectl rollout status deployment/web
   - {run: kubectl rollout history deployment/web --revision=1 -o yaml, out: '^kind: ReplicaSet'}
   - {run: kubectl rollout history deployment/web --revision=9 -o yaml, exit: 1, err: unable to find the specified revision}
+
+- id: history-as-objects
+  source: kubectl, Run in pkg/cmd/rollout/rollout_history.go
+  steps:
+  - kubectl create deployment web --image=nginx
+  - kubectl set image deployment/web nginx=nginx:1.27
+  - {run: kubectl rollout history deployment/web --revision=1 -o yaml, out: 'revision: "1"', lacks: 'revision: "2"'}
+  - {run: kubectl rollout history deployment/web -o yaml, out: '(?s)revision: "1".*^---$.*revision: "2"'}

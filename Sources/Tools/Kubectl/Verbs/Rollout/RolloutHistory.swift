@@ -30,9 +30,12 @@ struct RolloutHistory: Verb {
     }
     let format = try kubectl.outputFormat(flags)
     // A `requested` of 0 means that `--revision` is not set.
-    let shown = requested == 0 ? revisions.all.last : revisions[requested]
-    if !format.isStandard, let shown {
-      return try kubectl.printTyped(shown.tree, format, flags)
+    let shown: [RolloutRevisions.Revision] = revisions.all.filter {
+      requested == 0 || $0.number == requested
+    }
+    if !format.isStandard, !shown.isEmpty {
+      for revision in shown { try kubectl.printTyped(revision.tree, format, flags) }
+      return
     }
     if requested == 0 {
       return kubectl.print("\(target.qualifiedName) \n\(table(revisions))")

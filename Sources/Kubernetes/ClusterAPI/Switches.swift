@@ -24,6 +24,8 @@ package struct Switches: Hashable, Sendable {
   package var recordsNetworkEdits: Bool = true
   /// awk has arrays and `split`. Without them it fails with no output, which some verify scripts take for success.
   package var hasAwkArrays: Bool = true
+  /// A restarted kubelet reads its Node before it creates mirror pods.
+  package var defersMirrorPods: Bool = true
 
   // MARK: Only in the sandbox
 

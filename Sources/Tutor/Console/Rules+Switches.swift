@@ -25,6 +25,8 @@ extension Rules {
     switches.recordsNetworkEdits = self >= .v090
     // Input: `awk '{ split($0, parts, ","); print parts[2] }'`.
     switches.hasAwkArrays = self >= .v090
+    // Input: `kubeadm reset`, deleting the Node, and `kubeadm join --control-plane`.
+    switches.defersMirrorPods = self >= .v0100
     // Input: editing kube-apiserver.yaml beside a copy that is named kube-apiserver.yaml.bak.
     switches.lastManifestWins = self >= .v080 && inSandbox
     // Input: `kubectl get pod` two minutes after binding the pod to a node that does not exist.

@@ -111,8 +111,8 @@ package struct Kubelet: Sendable {
 
   // MARK: Inputs
 
-  private mutating func start(_ effects: inout Effects) {
-    if connection.hasStarted { return startAgain(&effects) }
+  private mutating func start(_ switches: Switches, _ effects: inout Effects) {
+    if connection.hasStarted { return startAgain(switches, &effects) }
     connection.hasStarted = true
     watchPods(&effects)
     watchNode(&effects)
@@ -281,9 +281,11 @@ package struct Kubelet: Sendable {
     worker.configuration.outstanding = worker.configuration.items.count
   }
 
-  mutating func wake(_ wake: TimerReason, _ registry: ImageRegistry, _ effects: inout Effects) {
+  mutating func wake(
+    _ wake: TimerReason, _ registry: ImageRegistry, _ switches: Switches, _ effects: inout Effects
+  ) {
     switch wake {
-    case .start: start(&effects)
+    case .start: start(switches, &effects)
     case .heartbeat:
       renewLease(&effects)
       syncNodeStatus(registry, &effects)

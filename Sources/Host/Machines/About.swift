@@ -15,7 +15,7 @@
 // - Shared entries: routes, neighbors and FDB entries that are derived from flannel's leases on
 //   each lookup instead of being stored on every node (`SharedEntries.swift`).
 // - Service: a server that responds on a socket without a process (`SocketService`). With a capital
-//   S in `Proxy` and `AccountNames`, the word means a Kubernetes Service.
+//   S in `Proxy` and `Names`, the word means a Kubernetes Service.
 // - Tool: a program such as ip, ping or curl (`HostTool`). It makes system calls through
 //   `HostSystem`, and resumes by running again over the recorded results of its earlier calls.
 // - Lab: a fabric with its own event queue, for tests and for probes on a copy (`Lab`).

@@ -21,7 +21,7 @@
 // - Definition: a CustomResourceDefinition.
 // - `minor`: a Kubernetes minor version, such as 32 for 1.32.
 //
-// `Selection` has label and field selectors, `AccountNames` and `ValueRules` have shared validation, and
+// `Selection` has label and field selectors, `Names` and `ValueRules` have shared validation, and
 // `Workloads` has pure calculations for controllers, such as cron schedules and rollout sizes.
 //
 // Start with `Kind`, `Object` and `Schema`, and then a small kind such as `Namespace`.

@@ -5,7 +5,7 @@
 // Start with `Shell.run`. `Lexer` and `Parser` (in `Syntax`) turn source into a `Program`, which
 // the interpreter in `Execution`, `Expansion` and `Builtins` executes. The interpreter's
 // declaration explains how a loop saves its state so that a long script resumes quickly. Each
-// external command is a `Command` in `Files`, `Filters`, `JQ`, `OpenSSL`, `PackageManager` or
+// external command is a `Command` in `Files`, `Filters`, `JQ`, `OpenSSL`, `Packages` or
 // `Processes`, and is registered in `Shell+Filters.swift`. `Shell.init` receives the others, such
 // as kubectl.
 //

@@ -29,7 +29,7 @@ import Why
 /// - Running a line: `Running`, `Budget`, `Watching`, `AttachedShell` and the Looking folder.
 /// - The debugger: `ChangeMoves` and the Verbs folder.
 /// - The prompt: `Prompt`, and the Commands and Completion folders.
-/// - Notes and records: `EndedLines`, `CommandLog`, `AccountNames` and the Limitations folder.
+/// - Notes and records: `EndedLines`, `CommandLog`, `Names` and the Limitations folder.
 /// - Support for lessons: `Scripts`, `Disk`, `Waiting` and `PendingOutput`.
 ///
 /// Higher targets add more, such as the queries that checks make in `Judging`.

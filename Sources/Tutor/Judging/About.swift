@@ -20,4 +20,4 @@
 // - Solution: the commands with which the task's author solves it.
 //
 // Start with Check.swift and Judgments/Judgment.swift. The Types folder has one file for each type
-// of check, and docs/reference/lesson-files.md describes their syntax.
+// of check, and docs/reference/checks.md describes their syntax.

@@ -1,6 +1,6 @@
 // The LessonContent target decodes a course's files into lessons, quiz questions, exam tasks and
 // interview questions, builds the worlds that they start in, and searches the course. It runs no
-// sessions: the Lessons and PracticeSessions targets do. docs/reference/lesson-files.md describes
+// sessions: the Lessons and PracticeSessions targets do. docs/reference/fields.md describes
 // the file formats.
 //
 // The same files and seed must always give the same content and worlds, because a transcript is

@@ -3,7 +3,7 @@
 // The simulated component that makes a decision also states the `Reason` for it
 // (`ClusterAPI/Reasons`). This target collects those reasons and links them: `Investigation`
 // follows each reason's blocking subjects until it reaches the root cause. The fault library
-// (docs/reference/lesson-files.md, "Faults") tests the resulting explanations.
+// (docs/reference/practice-files.md, "Faults") tests the resulting explanations.
 //
 // Rules:
 //

@@ -23,7 +23,7 @@ import Wire
 /// - `Processes`: running tools, their system calls, and supervised daemons.
 /// - `Flannel`: CNI plugins, flanneld and its leases, and the construction of networks.
 /// - `Proxy`: kube-proxy's rules and cloud load balancers.
-/// - `AccountNames`: DNS and the simulated internet hosts.
+/// - `Names`: DNS and the simulated internet hosts.
 /// - `Namespaces` and `Diagnosis`: networks that a learner builds by hand, and their faults.
 package struct Fabric: Sendable {
   /// The storage of one namespace: built (`live` has one element), planned, or removed (neither).

@@ -33,7 +33,7 @@ import Tree
 ///   volumes and resource usage, and the controllers that run in them
 /// - `Supervision`: systemd units, injected faults, reboots and the reasons for outages
 /// - `Files`, `Linux`, `Namespaces`: file systems, process tables and network namespaces
-/// - `Connections`, `HTTP`, `Internet`, `AccountNames`, `CNI`: requests to servers, DNS and pod networking
+/// - `Connections`, `HTTP`, `Internet`, `Names`, `CNI`: requests to servers, DNS and pod networking
 /// - `Limitations`: notes about features that are not simulated
 package struct World: Sendable {
   package internal(set) var queue = EventQueue<EventPayload>()

@@ -1,4 +1,4 @@
-# docs/reference/lesson-files.md in the kubestep manual lists every field.
+# docs/reference/fields.md in the kubestep manual lists every field.
 format: 1
 id: "my-lesson"
 version: 1

@@ -1,4 +1,4 @@
-# 全部字段见 kubestep 手册的 docs/reference/lesson-files.md。
+# 全部字段见 kubestep 手册的 docs/reference/fields.md。
 format: 1
 id: "my-lesson"
 version: 1

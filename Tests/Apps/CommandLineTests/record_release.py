@@ -1,7 +1,6 @@
-"""Writes the release fixtures of the program that KUBESTEP names. `make release-fixtures` runs it."""
+"""Stores what is new in the release that KUBESTEP names as fixtures. `make release-fixtures` runs it."""
 
 import base64
-import hashlib
 import json
 import os
 import re
@@ -13,6 +12,7 @@ import time
 from pathlib import Path
 
 from class_client import Teacher, student
+from release_files import REUSED, covered_parts, digest, files_in, identical_files, versions
 from support import RELEASES, ROOT, grade, read, run, terminal, write
 
 HIDDEN_COMMANDS = ["bench", "fuzz", "integrity", "oracle"]
@@ -101,10 +101,34 @@ def record_class():
     save("grades.json", {name: {row["learner"]: [row[key] for key in keys] for row in rows[name]} for name in rows})
 
 
+def store(recording, version, releases):
+    """Adds what is new in the `recording` folder to `releases`, with its checksums."""
+    earlier = versions(releases)
+    target = releases / version
+    shutil.copytree(recording, target, ignore=shutil.ignore_patterns("*.sock", "*.lock", "cache"))
+    files = {str(path.relative_to(target)): path for path in files_in(target)}
+    grades = json.loads((target / "grades.json").read_text())
+    for part in covered_parts(files, earlier, releases):
+        if part in files:
+            files[part].unlink()
+            del grades[files[part].name]
+        else:
+            shutil.rmtree(target / part)
+    save(target / "grades.json", grades)
+    reused = identical_files(target, earlier, releases)
+    for name in reused:
+        (target / name).unlink()
+    if reused:
+        save(target / REUSED, reused)
+    with (releases / "SHA256SUMS").open("a") as sums:
+        for path in files_in(target):
+            print(f"{digest(path)}  {path.relative_to(releases)}", file=sums)
+
+
 def main():
-    target = RELEASES / re.search(r"\d+\.\d+\.\d+", run("--version").stdout)[0]
-    if target.exists():
-        sys.exit(f"{target} exists; a release is never recorded again")
+    version = re.search(r"\d+\.\d+\.\d+", run("--version").stdout)[0]
+    if (RELEASES / version).exists():
+        sys.exit(f"{RELEASES / version} exists; a release is never recorded again")
     os.environ.update(KUBESTEP_LESSONS=str(ROOT / "lessons"), TERM="dumb", LC_ALL="C.UTF-8", TZ="UTC")
     with tempfile.TemporaryDirectory() as scratch:
         folder = Path(scratch, "release")
@@ -119,10 +143,7 @@ def main():
         os.environ["XDG_STATE_HOME"] = str(folder / "state")
         record_progress()
         os.chdir(ROOT)
-        shutil.copytree(folder, target, ignore=shutil.ignore_patterns("*.sock", "*.lock", "cache"))
-    with (RELEASES / "SHA256SUMS").open("a") as sums:
-        for path in sorted(filter(Path.is_file, target.rglob("*"))):
-            print(f"{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.relative_to(RELEASES)}", file=sums)
+        store(folder, version, RELEASES)
 
 
 if __name__ == "__main__":

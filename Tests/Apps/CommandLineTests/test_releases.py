@@ -1,6 +1,5 @@
 """What each release offered and wrote keeps working."""
 
-import hashlib
 import json
 import re
 import shutil
@@ -10,17 +9,72 @@ from pathlib import Path
 import pytest
 import yaml
 from cast import Cast
+from record_release import store
+from release_files import covered_parts, digest, files_in, files_of, identical_files, numbers, restore, versions
 from support import KUBESTEP, RELEASES, ROOT, copy_course, edit_yaml, grade, read, run, terminal, verdict, write
 
-VERSIONS = sorted(path.parent.name for path in RELEASES.glob("*/grades.json"))
+VERSIONS = versions()
+FILES = {version: files_of(version) for version in VERSIONS}
+
+
+def releases_with(part):
+    """The releases in which `hand-ins`, `state` or `class` had something new."""
+    return [version for version in VERSIONS if any(name.startswith(part + "/") for name in FILES[version])]
+
+
+def stored_json(version, name):
+    return json.loads(FILES[version][name].read_text())
+
+
 each_release = pytest.mark.parametrize("version", VERSIONS)
+each_release_with_hand_ins = pytest.mark.parametrize("version", releases_with("hand-ins"))
+CLASSES = releases_with("class")
 
 
 def test_fixtures_are_never_recorded_again():
-    assert VERSIONS[:5] == ["0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]
+    assert VERSIONS[:7] == ["0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"]
     for row in (RELEASES / "SHA256SUMS").read_text().splitlines():
-        digest, name = row.split()
-        assert hashlib.sha256((RELEASES / name).read_bytes()).hexdigest() == digest, name
+        expected, name = row.split()
+        assert digest(RELEASES / name) == expected, name
+
+
+def test_releases_are_ordered_by_their_numbers():
+    for version in ["1.0.0", "0.10.0", "0.9.0", "0.10.1"]:
+        write(f"releases/{version}/commit", "")
+    assert versions(Path("releases")) == ["0.9.0", "0.10.0", "0.10.1", "1.0.0"]
+
+
+@pytest.mark.slow
+def test_fixtures_after_0_9_0_hold_only_what_is_new():
+    for index, version in enumerate(VERSIONS):
+        if numbers(version) > [0, 9, 0]:
+            assert covered_parts(FILES[version], VERSIONS[:index]) == []
+            assert identical_files(RELEASES / version, VERSIONS[:index]) == {}
+
+
+@pytest.mark.slow
+def test_recording_leaves_out_what_an_earlier_release_covers():
+    releases = Path("releases")
+    shutil.copytree(RELEASES / "0.9.0", releases / "0.9.0")
+    recording = Path(shutil.copytree(RELEASES / "0.9.0", "recording"))
+    changes = {
+        "hand-ins/etcd.zh-Hans.cast": {"engine": "0.10.0", "build": "another"},
+        "hand-ins/flannel.en.cast": {"content": "0" * 32},
+        "hand-ins/quiz.cast": {"around": {"scoring": 6}},
+        "state/kubestep/progress/learner/sandbox.1.cast": {"newField": 1},
+    }
+    for name, fields in changes.items():
+        cast = read(recording / name)
+        cast.start.update(fields)
+        write(recording / name, cast.sealed())
+    store(recording, "0.10.0", releases)
+    stored = files_in(releases / "0.10.0")
+    names = ["commit", "grades.json", "flannel.en.cast", "quiz.cast", "reused.json", "sandbox.1.cast"]
+    assert [path.name for path in stored] == names
+    assert len((releases / "SHA256SUMS").read_text().splitlines()) == len(names)
+    assert list(json.loads((releases / "0.10.0/grades.json").read_text())) == ["flannel.en.cast", "quiz.cast"]
+    state = restore("0.10.0", "state", releases)
+    assert list(map(digest, files_in(state))) == list(map(digest, files_in(recording / "state")))
 
 
 def test_the_course_is_archived():
@@ -30,7 +84,7 @@ def test_the_course_is_archived():
 
 @each_release
 def test_flags(version):
-    for command, flags in json.loads((RELEASES / version / "flags.json").read_text()).items():
+    for command, flags in stored_json(version, "flags.json").items():
         usage = run(command, "--help-hidden").stdout
         assert [word for word in [f"kubestep {command}", *flags] if word not in usage] == []
 
@@ -39,19 +93,24 @@ def test_fuzz_traces_its_inputs():
     assert len(run("fuzz", "--only", "readers", "--runs", 3, "--trace").stderr.splitlines()) == 3
 
 
+def samples(version):
+    """The hand-ins of a release that are graded without `make test-full`."""
+    subjects = ["quiz", "exam", "interview"]
+    if version in (VERSIONS[0], *VERSIONS[-3:-1]):
+        subjects += ["selectors", "flannel"]
+    return [name for name in stored_json(version, "grades.json") if name.split(".")[0] in subjects]
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("version", VERSIONS)
+@pytest.mark.parametrize("version", [version for version in VERSIONS if samples(version)])
 def test_grades_of_each_kind_of_work(version):
-    expected = json.loads((RELEASES / version / "grades.json").read_text())
-    lessons = ["selectors", "flannel"] if version in (VERSIONS[0], *VERSIONS[-3:-1]) else []
-    names = [name for name in expected if name.split(".")[0] in (*lessons, "quiz", "exam", "interview")]
-    assert names
-    for name in names:
-        [row] = grade(RELEASES / version / "hand-ins" / name)
+    expected = stored_json(version, "grades.json")
+    for name in samples(version):
+        [row] = grade(FILES[version]["hand-ins/" + name])
         assert verdict(row) == ("verified", *(expected[name][key] for key in ("score", "maximum", "passed")))
 
 
-@each_release
+@each_release_with_hand_ins
 @pytest.mark.full
 @pytest.mark.parametrize("course", ["installed", "archive only"])
 def test_grades(version, course):
@@ -59,27 +118,25 @@ def test_grades(version, course):
     if course == "archive only":
         for folder in [*lessons.glob("[0-9]*"), lessons / "exam"]:
             shutil.rmtree(folder)
-    expected = json.loads((RELEASES / version / "grades.json").read_text())
-    rows = grade(RELEASES / version / "hand-ins", "--lessons", lessons)
+    expected = stored_json(version, "grades.json")
+    rows = grade(restore(version, "hand-ins"), "--lessons", lessons)
     assert {row["file"].split("/")[-1]: verdict(row) for row in rows} == {
         name: ("verified", then["score"], then["maximum"], then["passed"]) for name, then in expected.items()
     }
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "version", [*(pytest.param(v, marks=pytest.mark.full) for v in VERSIONS[3:-2]), *VERSIONS[-2:]]
-)
+@pytest.mark.parametrize("version", [*(pytest.param(v, marks=pytest.mark.full) for v in CLASSES[:-2]), *CLASSES[-2:]])
 def test_class_folder(version):
-    path = RELEASES / version / "class/grades.json"
-    for name, expected in json.loads(path.read_text()).items():
-        rows = grade(path.parent / "data", "--assignment", path.parent / "assignments" / name)
+    folder = restore(version, "class")
+    for name, expected in stored_json(version, "class/grades.json").items():
+        rows = grade(folder / "data", "--assignment", folder / "assignments" / name)
         assert {row["learner"]: [row["score"], row["maximum"], row["status"]] for row in rows} == expected
 
 
-@each_release
+@each_release_with_hand_ins
 def test_playback(version):
-    for path in (RELEASES / version / "hand-ins").iterdir():
+    for path in restore(version, "hand-ins").iterdir():
         result = run("play", path, "--speed", 0)
         assert result.returncode == 0 and max(read(path).inputs, key=len) in result.stdout
 
@@ -92,13 +149,16 @@ def test_lesson_files(version):
         pytest.skip("needs the repository's history")
     subprocess.run(["tar", "-x"], input=archive.stdout, check=True)
     assert "1/18" in run("learn", "selectors", "--lessons", "lessons").stdout
-    [row] = grade(RELEASES / version / "hand-ins/flannel.en.cast", "--lessons", "lessons")
+    # A release has no hand-in for a lesson that did not change.
+    name = "hand-ins/flannel.en.cast"
+    paths = [FILES[v][name] for v in VERSIONS if name in FILES[v] and numbers(v) <= numbers(version)]
+    [row] = grade(paths[-1], "--lessons", "lessons")
     assert row["passed"] and row["score"] == row["maximum"]
 
 
-@each_release
+@pytest.mark.parametrize("version", releases_with("state"))
 def test_lesson_progress(version):
-    shutil.copytree(RELEASES / version / "state", "state")
+    restore(version, "state")
     child = terminal("learn", "selectors")
     child.expect(r"selectors \d+/\d+ [^\n]*[>?] ")
     assert "cascade=orphan" in child.before
@@ -141,11 +201,15 @@ def test_unknown_scoring_rules_are_refused(scoring, is_at_start):
     assert row["status"] == "unreadable" and "recorded by a newer kubestep (scoring" in str(row)
 
 
-def test_every_revision_of_0_7_0_is_kept():
+def test_every_released_revision_is_kept():
     folder = ROOT / "lessons/revisions"
     items = yaml.safe_load((folder / "index.yaml").read_text())["revisions"]
-    shipped = [item for item in items if {"0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"} & set(item["releases"])]
-    assert sum((folder / "{subject}.{number}.json".format(**item)).is_file() for item in shipped) == 153
+    names = ["{subject}.{number}.json".format(**item) for item in items]
+    assert sorted(names) == sorted(path.name for path in folder.glob("*.json"))
+    # The revisions of 0.5.0 and 0.6.0 are listed under 0.7.0. So are lesson-selectors.4 and quiz.8, which no
+    # release used, but which transcripts that came with 0.6.0 and 0.7.0 name.
+    counts = {"0.2.0": 3, "0.4.0": 10, "0.7.0": 75, "0.8.0": 27, "0.9.0": 32}
+    assert {version: sum(version in item["releases"] for item in items) for version in counts} == counts
 
 
 def test_archive_replaces_only_unreleased_built_in_revisions():

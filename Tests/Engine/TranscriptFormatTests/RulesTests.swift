@@ -31,6 +31,10 @@ import Tree
     #expect(SessionStart(start.tree)?.rules == rules)
   }
 
+  @Test func theRulesOfALaterReleaseCompareAsGreater() {
+    #expect(Rules.v090 < Rules.v0100)
+  }
+
   @Test func onlyFormat1ScoresPredictions() throws {
     #expect(Format1.start(["mode": "lesson"], columns: 80)?.rules.scoresPredictions == true)
     #expect(try !start("lesson", setup: "", scoring: "").rules.scoresPredictions)

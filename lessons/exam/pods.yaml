@@ -1,4 +1,4 @@
-# Exam tasks about Pods. The file format is described in docs/reference/lesson-files.md.
+# Exam tasks about Pods. The file format is described in docs/reference/practice-files.md.
 format: 1
 topic: pods
 lesson: workloads

@@ -6,7 +6,8 @@ package enum LargeHeap {
   private static let minimumNodes = 100
 
   package static func prepare(forNodes nodes: Int) {
-    // This affects only speed.
+    // Tunes malloc and, where supported, starts a thread that faults pages in early. This affects
+    // only speed, and later calls do nothing.
     if nodes >= minimumNodes { ch_grow_ahead() }
   }
 }

@@ -23,6 +23,8 @@ final class Connection {
   /// The stream's position, which only its `next` function interprets.
   private var cursor: Int?
 
+  /// The caller must call `close()` before releasing the connection, because the input callback
+  /// holds an unretained pointer to it.
   init?(_ base: OpaquePointer, deadline: ContinuousClock.Instant, bodyLimit: Int) {
     guard let buffers = bufferevent_socket_new(base, -1, Int32(BEV_OPT_CLOSE_ON_FREE.rawValue))
     else { return nil }

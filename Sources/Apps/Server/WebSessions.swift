@@ -49,13 +49,13 @@ final class WebSessions {
     return exam.flatMap { $0.end > SystemClock.unixTime ? $0.key : nil }
   }
 
-  /// Throws during an exam, unless the key is that exam's. Pass nil for a request without a
-  /// session.
+  /// Checks only the exam lock: throws during an exam, unless the key is that exam's. Pass nil for
+  /// a request without a session.
   func checkAccess(to key: SessionKey?) throws(WebError) {
     if let examInProgress, examInProgress != key { throw .examInProgress }
   }
 
-  /// Refuses a session that an exam or a schedule keeps closed.
+  /// Checks the exam lock, as `checkAccess` does, and also the assignment's schedule.
   func checkReading(_ key: SessionKey) throws {
     try checkAccess(to: key)
     try workspace.checkReading(key, items: find(key)?.itemIDs)
@@ -67,6 +67,7 @@ final class WebSessions {
   /// The latest attempt, which begins now if there is none.
   func open(_ key: SessionKey, for request: WebRequest) throws -> WebSession {
     try checkReading(key)
+    // Reload a session that has changed elsewhere, unless it is waiting in the middle of a line.
     if let known = find(key), !known.isSuspended, !workspace.isCurrent(known) { close(key) }
     let session: WebSession = try find(key) ?? add(workspace.open(key, for: request))
     session.lastUsed = SystemClock.monotonic.milliseconds
@@ -138,6 +139,7 @@ final class WebSessions {
       close(oldest.key)
     }
     sessions.append(session)
+    // A timed session may be a new exam, so make `restoreExam` search again.
     if session.deadline != nil { examFiles = nil }
     return session
   }

@@ -52,6 +52,7 @@ extension String {
 extension Language {
   /// Parses a language tag, a locale such as `zh_CN.UTF-8`, or a name such as `English` or `中文`.
   package init?(typed word: String) {
+    // `narrowed` converts full-width characters to ASCII.
     let tag = word.narrowed.lowercased().prefix { $0 != "." }.replacing("_", with: "-")
     switch String(tag) {
     case "en", "en-us", "en-gb", "english", "英文", "英语": self = .english

@@ -4,7 +4,8 @@ package struct AttemptClock: Hashable, Sendable {
   package var lastInput: Int64
   /// An exam's time limit, as recorded; nil for other kinds of work.
   package var minutes: Int?
-  /// The number of tasks or questions that were drawn.
+  /// The number of tasks or questions that were drawn, from which an assignment's time limit is
+  /// computed.
   package var tasks: Int
   package var isFinished: Bool
 

@@ -16,6 +16,7 @@ package struct Points: Hashable, Sendable {
   /// The score in thousandths of a percent, rounded to 0.01%: 2 of 3 gives 66,670. Nil if the
   /// maximum is 0.
   package var percent: Int? {
+    // Computes hundredths of a percent, rounding half up, and then scales by 10.
     maximum > 0 ? (score * 20_000 + maximum) / (2 * maximum) * 10 : nil
   }
 
@@ -27,8 +28,8 @@ package struct Points: Hashable, Sendable {
 }
 
 extension [ScoredItem] {
-  /// True if both lists have the same finished items with the same points. Items that are worth
-  /// no points are ignored.
+  /// True if both lists have the same items with the same points, in any order. An item counts if
+  /// it has earned points, or if it is finished and could have earned some.
   package func hasSamePoints(as other: [ScoredItem]) -> Bool {
     let scored = { (items: [ScoredItem]) in
       Set(

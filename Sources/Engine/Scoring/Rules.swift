@@ -23,7 +23,7 @@ package enum Rules: Comparable, Hashable, Sendable {
   case v080
   /// 0.9.0, whose `scoring` is 5.
   case v090
-  /// 0.10.0, whose `scoring` is 6.
+  /// 0.10.0, whose `scoring` is 6. It changed only the simulator's rules.
   case v0100
 
   package static let current: Rules = .v0100
@@ -54,16 +54,18 @@ package enum Rules: Comparable, Hashable, Sendable {
   /// An answer may use synonyms, or only the words that set a choice apart.
   /// Input: "adopt it" for the choice "Take it over as a replica."
   package var readsOwnWords: Bool { self >= .v070 }
-  /// An answer is scored only if its meaning is certain. Earlier rules use the frozen reader in
-  /// `Answers/Frozen`.
-  /// Input: the same answer, which is now only offered for confirmation.
+  /// An answer is scored only if its meaning is certain. Earlier rules use the old answer parser,
+  /// which is kept unchanged in `Answers/Frozen`.
+  /// Input: "adopt it" for the choice "Take it over as a replica.", which is now only offered for
+  /// confirmation.
   package var scoresOnlyCertainAnswers: Bool { self >= .v080 }
   /// Judging allows for a correct repair that has not taken effect yet because of a back-off.
   /// Input: `submit` within a minute of fixing a pod that is in CrashLoopBackOff.
   package var allowsForBackOffs: Bool { self >= .v080 }
-  /// In a terminal, commands get their own rows, a command's response is shown before a walk
-  /// pauses, and the `typed` check ignores line continuations. An older replay needs the older
-  /// layout, because it matches generated names by their rows on the screen.
+  /// Covers three changes. In a terminal, commands get their own rows; a command's response is
+  /// shown before a `Walk` (a lesson step that pauses at chosen events) pauses; and the `typed`
+  /// check ignores line continuations. An older replay needs the older layout, because it matches
+  /// generated names by their rows on the screen.
   /// Input: a command that is continued with a backslash, at a task with a `typed` check.
   package var laysOutCommands: Bool { self >= .v080 }
   /// A check that needs an unsimulated feature neither passes nor fails.
@@ -92,15 +94,15 @@ package enum Rules: Comparable, Hashable, Sendable {
   /// The points of a solved task no longer change.
   /// Input: `reset`, `yes` and `skip` at a solved task.
   package var freezesSolvedTasks: Bool { self >= .v060 }
-  /// While the learner revisits a finished step, the better of its two results counts, instead of
-  /// the visit's result.
+  /// During a visit (the `visit` command reopens an earlier step), the better of the step's two
+  /// results counts, instead of the visit's result.
   /// Input: `visit` to a solved task and `skip`, as the last lines.
   package var keepsScoreDuringVisit: Bool { self >= .v060 }
   /// Hints and solutions that a visit shows for an unfinished step are charged.
   /// Input: `visit` to the open task, `hint` and `return`.
   package var chargesVisitsToOpenSteps: Bool { self >= .v060 }
-  /// After a rewind, Enter only returns to the present. Also, `visit` without an argument includes
-  /// the walks that had a wrong prediction.
+  /// Covers two changes. After a rewind, Enter only returns to the present. Also, `visit` without
+  /// an argument includes the `Walk` steps that had a wrong prediction.
   /// Input: `rewind` and then Enter, at a step that is done.
   package var revisesNavigation: Bool { self >= .v070 }
 
@@ -126,7 +128,7 @@ package enum Rules: Comparable, Hashable, Sendable {
   /// Input: any command at a task whose seed picks its second fault.
   package var variesFaults: Bool { self >= .v070 }
   /// An interview asks its scored follow-ups before it shows the model answer.
-  /// Input: a letter after the first answer, in a terminal.
+  /// Input: a choice's letter, such as `b`, after the first answer, in a terminal.
   package var asksFollowUpsFirst: Bool { self >= .v080 }
   /// Open shells are closed before a task is graded.
   /// Input: time running out while `kubectl exec -it web -- sh` is open.
@@ -136,8 +138,8 @@ package enum Rules: Comparable, Hashable, Sendable {
 // MARK: Markers in a transcript
 
 extension Rules {
-  /// Reads the rules from recorded session settings, which are a record's `around` field. Returns
-  /// nil for a `scoring` value that this release does not know.
+  /// Reads the rules from the session settings, which a transcript record stores under the JSON key
+  /// `around`. Returns nil for a `scoring` value that this release does not know.
   package init?(settings: Value) {
     guard let scoring = settings["scoring"] else {
       self = .v050
@@ -158,6 +160,7 @@ extension Rules {
   /// settings, so only the `rules` field of the setup distinguishes them.
   package func limited(bySetup setup: Value) -> Rules { setup["rules"] == nil ? .v040 : self }
 
-  /// Adds the field that `limited(bySetup:)` looks for.
+  /// Adds the field that `limited(bySetup:)` looks for. That method tests only its presence, not
+  /// its value.
   package func mark(setup: inout Value) { if self >= .v050 { setup["rules"] = 2 } }
 }

@@ -33,6 +33,7 @@ package struct FileTree: FileLayer {
   package func text(at path: String) -> String? { node(at: path)?.text }
   package func names(in folder: String) -> [String] { folders[folder] ?? [] }
 
+  /// Assigning nil does nothing. To delete a path, assign `.hidden` or call `forget(below:)`.
   package subscript(path: String) -> FileEntry? {
     get { entries[path] }
     set {

@@ -1,7 +1,8 @@
 /// The distribution that an image's tag selects, and the standard files that depend on it.
 package struct SystemRelease {
   private let image: Image
-  /// `12.11`, `24.4` or `3.22.1`.
+  /// For example `12.11` or `3.22.1`. Ubuntu's 24.04 can appear as `24.4`, so only its major number
+  /// is used.
   private let version: String
   private let codename: String
 
@@ -56,6 +57,8 @@ package struct SystemRelease {
       return word.first?.isLetter == true && !["latest", "stable", "slim"].contains(word)
         ? String(word) : nil
     }
+    // Use the first release named in the tag that the catalog knows, or else the default. A
+    // distribution's own image uses its own version.
     let selected: String? = (named + [defaultVersion]).lazy.compactMap {
       tags.match($0)?.version?.text
     }
@@ -192,6 +195,7 @@ package struct SystemRelease {
       case "docker.io/library/amazonlinux": ("Amazon Linux", "amzn")
       default: nil
       }
+    // Any other image of the Red Hat family is treated as Oracle Linux.
     let title: String =
       distribution.map { "\($0.name) release \(version)\n" } ?? "Oracle Linux Server release 9.6\n"
     switch path {

@@ -68,6 +68,7 @@ public struct Typed<K: Kind>: KindType {
   }
 
   public func withDefaults(_ record: any Record) -> any Record {
+    // A plain kind has no defaults and no status.
     if K.isPlain { return record }
     let object = object(record)
     var metadata = object.metadata
@@ -86,6 +87,7 @@ public struct Typed<K: Kind>: KindType {
     let object = object(record)
     var body = object.body
     var metadata = object.metadata
+    // Nil resets the status, because a client cannot set it on creation.
     body.keepStatus(of: nil)
     body.prepare(&metadata, old: nil)
     return Object(metadata, body)

@@ -32,6 +32,7 @@ public struct DecimalText: Hashable, Sendable {
     point = whole.count - (whole.count + fraction.count - significant.count) + exponent
     digits = Array(significant)
     while digits.last == UInt8(ascii: "0") { digits.removeLast() }
+    // A float64 underflows to zero below about 1e-324, and overflows above about 1e308.
     if digits.isEmpty || point < -330 {
       digits = []
       point = 0
@@ -50,17 +51,20 @@ public struct DecimalText: Hashable, Sendable {
     return isNegative ? -size : size
   }
 
-  /// As `encoding/json` writes a float64: an exponent below 1e-6 and from 1e21.
+  /// Formats as `encoding/json` writes a float64: in scientific notation if the magnitude is below
+  /// 1e-6 or at least 1e21.
   public var json: String {
     if digits.isEmpty { return isNegative ? "-0" : "0" }
     if point - 1 < -6 || point - 1 >= 21 { return scientific(exponentDigits: 1) }
     return positional
   }
 
-  /// As `strconv.FormatFloat(x, 'g', -1, 64)`: an exponent below 1e-4 and from 1e6.
+  /// Formats as `strconv.FormatFloat(x, 'g', -1, 64)`: in scientific notation if the magnitude is
+  /// below 1e-4 or at least 1e6.
   public var general: String { general(exponentFrom: 6) }
 
-  /// As the verb `%v` of package fmt: an exponent below 1e-4 and from 1e21.
+  /// Formats as the verb `%v` of package fmt: in scientific notation if the magnitude is below 1e-4
+  /// or at least 1e21.
   public var printed: String { general(exponentFrom: 21) }
 
   private func general(exponentFrom limit: Int) -> String {
@@ -132,7 +136,8 @@ public struct DecimalText: Hashable, Sendable {
     return copy
   }
 
-  /// Adds one to the last of the first `places` digits, with carry.
+  /// Adds one to the last of the first `places` digits, with carry. Here `places` counts from the
+  /// first significant digit, not from the decimal point.
   private mutating func increment(places: Int) {
     var index = places - 1
     while index >= 0 {

@@ -63,7 +63,7 @@ struct ForegroundProcess {
     // The process that the line waits for, such as the job behind `fg`, or else its own.
     let worker: Int = world.awaitedProcess(of: pid)
     if cutoff?.isReached(by: pid, from: start, in: world) == true { return .overBudget }
-    if world.isHeldByContainers(worker, patience: Self.containerTimeout) {
+    if world.isHeldByContainers(worker, timeout: Self.containerTimeout) {
       return .serving(isContainer: true)
     }
     if !world.hasDeadline(of: worker) {
@@ -78,7 +78,7 @@ struct ForegroundProcess {
       }
       if start.isOverPollingLimit(pid, in: world) {
         let waitsForContainer: Bool =
-          world.isHeldByContainers(worker, patience: .zero) && process.poll == nil
+          world.isHeldByContainers(worker, timeout: .zero) && process.poll == nil
           && start.longWaits == nil
         return waitsForContainer ? .serving(isContainer: true) : .overPollingLimit
       }

@@ -9,6 +9,7 @@ extension [Selector] {
   /// representative of each class. Nil if there are more than `labelClassLimit` classes.
   func labelClasses() -> [StringMap]? {
     let requirements: [LabelRequirement] = flatMap(\.requirements)
+    // Start with one class, which matches every selector except those that match nothing.
     var classes: [(labels: StringMap, matches: [Bool])] = [(StringMap(), map { !$0.isNothing })]
     // Refine the classes one label key at a time. `matches` has a flag for each selector.
     for key in Set(requirements.map(\.key)).sorted() {

@@ -10,6 +10,8 @@ struct ResolvedContainer {
   let namespace: String
   let console: Console
 
+  /// The container's manifest with `env` keyed by name, `mounts` keyed by path, `commandLine`, its
+  /// long options as `flags`, and the pod's security context merged in.
   var tree: Value {
     var tree = container
     let environment = environment
@@ -127,6 +129,7 @@ struct ResolvedContainer {
 
   private var securityContext: Value {
     var context = podSpec["securityContext"] ?? .emptyObject
+    // The Kubernetes default, which the container's own setting overrides below.
     context["allowPrivilegeEscalation"] = true
     for (name, value) in container["securityContext"]?.object ?? Fields() { context[name] = value }
     for list in ["add", "drop"] {
@@ -184,6 +187,8 @@ struct ResolvedContainer {
         guard let reference = source[kind] else { continue }
         let name = (reference["secretName"] ?? reference["name"])?.string ?? ""
         let key = file.flatMap { self.key(of: $0, reference.list("items"), data(kind, name)) }
+        // This source supplies the file, so discard the earlier sources. Setting `key` ends the
+        // search.
         if key != nil { for other in Self.dataKinds { tree[other] = nil } }
         tree[kind] = tree[kind] ?? .string(name)
         tree["key"] = key.map(Value.string)

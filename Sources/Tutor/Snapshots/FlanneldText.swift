@@ -7,6 +7,7 @@ extension Snapshot {
   /// prints it.
   package func flanneldText(_ node: String) -> Outcome {
     var world = world
+    // The network is built on first use, so build it in this copy of the world.
     world.materializeNetwork()
     guard let fabric = world.network?.fabric, let machine = fabric.machine(named: node),
       let table = fabric.flannelTable(on: machine)

@@ -1,6 +1,8 @@
-/// Reads free-text answers: a word, a phrase, a command or a list of names.
+/// Reads free-text answers: a word, a phrase, a command or a list of names. `candidates` holds the
+/// question's known answers, both right and wrong. `askedWords` holds the words of the sentence
+/// that asks the question, in each language. `form` is the kind of answer expected.
 extension AnswerReader {
-  /// The known answer that has exactly these words.
+  /// The known answer that has exactly these words, normalized for comparison by `literal`.
   package func candidate(equalTo phrase: Phrase) -> String? {
     let words = phrase.words
     return candidates.first { !words.isEmpty && Phrase($0).words == words }.map(Self.literal)
@@ -31,10 +33,14 @@ extension AnswerReader {
       && candidates.contains { !$0.contains("/") && isCommand($0) }
   }
 
-  /// The word or phrase that a clause gives as its answer.
+  /// Extracts the answer from a phrase. Nil means that the phrase gives no recognizable answer, not
+  /// that it is wrong. Known answers are tried before each rejection, so that one that resembles a
+  /// filler or a qualifier is still accepted.
   func word(in phrase: Phrase) -> String? {
+    // The phrase with any number of filler words trimmed from its ends, longest first.
     let cores = phrase.cores
     if let known = cores.lazy.compactMap(candidate(equalTo:)).first { return known }
+    // Reject several clauses, pure filler, a question, and "I don't know" (`isShrug`).
     guard phrase.clauses.count == 1, !phrase.isFiller, let core = cores.last,
       !Vocabulary.questions.occurs(in: core.words), !Self.isShrug(phrase.text)
     else { return nil }
@@ -42,13 +48,14 @@ extension AnswerReader {
     let isKnown = { (word: String) in known.contains { $0.contains(word) } }
     var words = removingAskedWords(from: phrase.words, keeping: isKnown)
     words = Phrase(tokens: words).removing(Vocabulary.leading, Vocabulary.trailing).words
-    // Drop generic nouns, as in `the default is latest`, but keep the last word, as in
-    // `the default one`.
+    // Drop generic nouns in this order until one word remains: `the default is latest` gives
+    // `latest`, and `the default one` gives `default`.
     for noun in ["one", "a", "value", "值", "name", "default"] where words.count > 1 {
       if !isKnown(noun) { words.removeAll { $0 == noun } }
     }
     if let known = candidate(equalTo: Phrase(tokens: words)) { return known }
     guard !Vocabulary.qualifiers.occurs(in: core.words) else { return nil }
+    // One remaining word is the answer, unless it is a choice's letter, an operator or punctuation.
     if words.count == 1, !words[0].hasHan {
       let isOperator = words[0].first.map("!~<>=≠".contains) == true
       let isOnlyPunctuation = !words[0].contains { $0.isLetter || $0.isNumber }
@@ -60,11 +67,13 @@ extension AnswerReader {
       candidate.contains("*")
         || Phrase(candidate).words.count > 1 && candidate.hasHan == core.text.hasHan
     }
+    // A known answer among other words is ambiguous, so it is not read as a new phrase.
     let hasLeftovers = known.contains { !$0.isEmpty && core.words.contains($0) }
     return takesPhrases && !hasLeftovers ? core.text : nil
   }
 
-  /// The names in a list, sorted.
+  /// The names in a list, sorted. Nil if the phrase is more than a plain list: it qualifies, asks,
+  /// gives a reason, says "everything", or corrects itself, as in `a, actually b`.
   func names(in phrase: Phrase) -> [String]? {
     let known = candidates.flatMap { Phrase($0).words }
     let words = removingAskedWords(from: phrase.words, keeping: known.contains)

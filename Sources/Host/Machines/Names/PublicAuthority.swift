@@ -21,6 +21,8 @@ package enum PublicAuthority {
   }
 
   private static func makeIdentity(adding names: [String]) -> SecureIdentity? {
+    // Each host gets its name and `www.` name, and a resolver also its IP address. The hosts that a
+    // world adds all have the address `ownHostAddress`.
     let hosts: String = (OutsideHosts.all + names.map { ($0, OutsideHosts.ownHostAddress) }).map {
       "DNS:\($0.name),DNS:www.\($0.name)"
         + (OutsideHosts.isResolver("\($0.address)") ? ",IP:\($0.address)" : "")

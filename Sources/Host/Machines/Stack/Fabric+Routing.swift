@@ -2,7 +2,8 @@ import Simulation
 import Wire
 
 extension Fabric {
-  /// Records a routing decision, if frames are being observed.
+  /// Adds a routing decision to the current packet's trace, if the fabric's owner has asked to
+  /// observe frames.
   mutating func recordRoute(_ decision: RouteDecision, _ here: NamespaceID) {
     guard outbox.observesFrames else { return }
     pendingHops.append(.route(decision, device: self[here].deviceName(decision.route.device)))
@@ -26,6 +27,8 @@ extension Fabric {
       return .success(RouteDecision(route: route, nextHop: destination))
     }
     let stored = storedRoute(destination, here)
+    // The routes to other nodes' pod subnets are derived from flannel's leases instead of being
+    // stored on every node. Such a shared route wins only if its prefix is strictly longer.
     if let shared = sharedRoute(destination, here),
       stored.map({ $0.destination.length < shared.destination.length }) ?? true
     {
@@ -48,6 +51,7 @@ extension Fabric {
   /// The routes of the main table that cover a destination, the chosen one first. Empty for a local
   /// address.
   package func routes(to destination: IPv4Address, in here: NamespaceID) -> [Route] {
+    // `live` is empty for a namespace that is only planned or was removed.
     guard !slots[here.index].live.isEmpty,
       case .success(let decision) = lookup(destination, in: here), decision.route.kind == .unicast
     else { return [] }
@@ -59,7 +63,8 @@ extension Fabric {
     return [decision.route] + others.sorted(by: Route.precedes)
   }
 
-  /// The first stored route that covers a destination. A unicast route's device must be up.
+  /// The stored route with the longest prefix that covers a destination. That is the first match,
+  /// because routes are kept sorted by `Route.precedes`. A unicast route's device must be up.
   private func storedRoute(_ destination: IPv4Address, _ here: NamespaceID) -> Route? {
     for index in 0..<self[here].routes.count
     where self[here].routes[index].destination.contains(destination) {
@@ -93,6 +98,7 @@ extension Fabric {
 
   /// Remembers a smaller MTU for ten minutes (ip_rt_mtu_expires).
   mutating func learnMTU(_ mtu: Int, to destination: IPv4Address, _ here: NamespaceID) {
+    // 552 is Linux's default for net.ipv4.route.min_pmtu.
     let mtu = max(mtu, 552)
     guard case .success(let decision) = lookup(destination, in: here),
       mtu < self.mtu(decision, to: destination, learned: true, here)

@@ -75,6 +75,8 @@ struct Authenticator {
 extension APIServer {
   /// The request with its user set to the authenticated user, or to the impersonated one (`--as`).
   func authenticated(_ request: Request, at now: Instant) throws(Status) -> Request {
+    // Nil credentials mean that `request.user` is already trusted, as for a simulated component. An
+    // anonymous client has `Credentials.none` instead.
     guard let credentials = request.credentials else { return request }
     let authenticator = Authenticator(store: store, now: now.unixSeconds)
     guard let caller = authenticator.user(of: credentials) else { throw .unauthorized }

@@ -18,7 +18,8 @@ extension Object where K == Secret {
 package struct IngressCertificate: Hashable, Sendable {
   package var path = IngressFiles.fakeCertificatePath
   package var warnings: [String] = []
-  /// The Secret that the Ingress names for the host, and the hosts of its certificate.
+  /// The Secret that the Ingress names for the host. `hosts` lists its certificate's names, but
+  /// only if no subject alternative name matches the host.
   var secret: String?, hosts: [String] = []
 }
 

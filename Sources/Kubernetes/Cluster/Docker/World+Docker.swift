@@ -58,7 +58,7 @@ extension World: DockerEnvironment {
   /// True if a process is attached to containers that are not about to exit, so that a user would
   /// wait until Ctrl-C.
   /// - Parameter timeout: how long the containers may run before they count as endless.
-  package func isHeldByContainers(_ pid: Int, patience timeout: Milliseconds) -> Bool {
+  package func isHeldByContainers(_ pid: Int, timeout: Milliseconds) -> Bool {
     guard !docker.engines.isEmpty, isWatching(pid) else { return false }
     let starts = docker.foregroundContainers(of: pid).compactMap(\.container.startedAt)
     guard let first = starts.min() else { return false }

@@ -3,7 +3,8 @@ import Resources
 import Simulation
 import Store
 
-/// One host's flanneld as an API client: it lists the nodes when it starts, then watches them.
+/// One host's flanneld as an API client: it lists the nodes when it starts, then watches them. A
+/// lease is a node's pod subnet. `network` is nil until the world builds it on first use.
 struct Flanneld {
   /// What flanneld does next.
   enum Action {
@@ -16,6 +17,8 @@ struct Flanneld {
 
   let host: String
 
+  /// Handles a Node's watch event. If the process has been slowed down (`HostProcess.delay`), a
+  /// timer applies it later. While flanneld is suspended, `applyLease` queues it in `unread`.
   func receive(_ event: WatchEvent, _ network: inout WorldNetwork?, _ store: Store) -> Action? {
     guard let machine = network?.fabric.machine(named: host),
       let process = network?.fabric.flanneldProcess(on: machine)
@@ -29,11 +32,13 @@ struct Flanneld {
     return nil
   }
 
+  /// Handles the response to the list request, and starts a watch. A failure is retried.
   func receive(_ response: Response, _ network: inout WorldNetwork?, _ store: Store) -> Action? {
     guard let machine = runningMachine(network) else { return nil }
     switch response.body {
     case .list(let list):
       let revision = Int64(list.resourceVersion) ?? store.revision
+      // Writes the kernel entries for all leases that exist at this revision.
       network?.fabric.flanneldLists(Int(revision), on: machine)
       var watch = Request(.watch, Catalog.nodes)
       watch.resourceVersion = list.resourceVersion
@@ -43,6 +48,8 @@ struct Flanneld {
     }
   }
 
+  /// Handles a timer: `.start` lists the nodes, `.watchEnded` schedules a new list, and `.leases`
+  /// applies a delayed watch event.
   func wake(_ wake: TimerReason, _ network: inout WorldNetwork?, _ api: inout APIServer) -> Action?
   {
     switch wake {
@@ -51,14 +58,16 @@ struct Flanneld {
       return send(Request(.list, Catalog.nodes))
     case .watchEnded: return Self.retry
     case .leases(let name, let revision):
+      // With a nil node, `applyLease` looks the node up in the store.
       network?.applyLease(of: nil, named: name, revision: revision, on: host, api.store)
     default: break
     }
     return nil
   }
 
-  /// Reacts to a fault in flanneld's process. An exit closes its watch, and a start applies the
-  /// events that were queued while it was suspended.
+  /// Reacts to a fault in flanneld's process. An exit closes its watch. The fault `.start` both
+  /// restarts and resumes: it applies the events that `applyLease` queued during a suspension, and
+  /// sets the timer `.start` if there is no watch.
   func follow(
     _ fault: ComponentFault, _ network: inout WorldNetwork?, _ api: inout APIServer
   ) -> Action? {

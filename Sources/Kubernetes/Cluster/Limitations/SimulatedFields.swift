@@ -21,7 +21,8 @@ enum SimulatedFields {
   static func unsimulated(in value: Value, of structure: Structure) -> [String] {
     guard let members = value.object else { return [] }
     guard let listed = support[structure.name] else {
-      // The kubelet reports the sources that it cannot mount.
+      // A struct without an entry gets no notes. The exception is Volume: the kubelet reports the
+      // sources that it cannot mount, but the fields inside each source are checked here.
       guard structure.name == "Volume" else { return [] }
       return members.flatMap { unsimulated(in: $0.value, of: structure[$0.key]?.shape ?? .any) }
     }
@@ -30,6 +31,7 @@ enum SimulatedFields {
       guard let field = structure[name], !isRecordKeeping(name), member != "" else { continue }
       switch listed[name] {
       case .full:
+        // These fields of a CRD schema hold nested schemas, so check them as the same struct.
         let isSubschema = structure.name == "JSONSchemaProps" && subschemas.contains(name)
         found += unsimulated(in: member, of: isSubschema ? .structure { structure } : field.shape)
       case .values(let values) where values.contains(member.string ?? member.json()): break
@@ -39,6 +41,7 @@ enum SimulatedFields {
     return found
   }
 
+  /// Applies the check of a struct's value to each struct inside a list or map.
   private static func unsimulated(in value: Value, of shape: Shape) -> [String] {
     switch shape {
     case .list(let inner): (value.array ?? []).flatMap { unsimulated(in: $0, of: inner) }
@@ -55,6 +58,7 @@ enum SimulatedFields {
     guard listed != nil || structure.name == "Volume", visited.insert(structure.name).inserted
     else { return [] }
     return structure.fields.filter { !isRecordKeeping($0.name) }.flatMap { field -> [String] in
+      // Without an entry (Volume), every field is `.full`. With one, an unlisted field is nil.
       switch listed.map({ $0[field.name] }) ?? .full {
       case .full:
         return field.shape.innermostStructure.map { unsimulated(of: $0, visited: &visited) } ?? []

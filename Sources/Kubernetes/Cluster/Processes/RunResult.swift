@@ -8,34 +8,45 @@ struct RunResult: Sendable {
   let tape: Tape<Syscall, SyscallResult>.Delta
   /// New output, in order.
   let pieces: [(stream: Process.Stream, text: String)]
+  /// The unsimulated features that the program used, which the tutor shows as notes.
   let limitations: [Limitation]
+  /// Facts that a client recorded for explanations. These are not the notes shown to the learner.
   let notes: [any ClientNote]
   let writes: [FileChange]
+  /// The machines and containers at which `writes` were made.
   let writtenPlaces: [ProcessContext.Place]
   /// How much output and how many writes have been applied, so that a replay does not repeat them.
   let progress: Process.Progress
+  /// The number of signals handled before the start of the tape, where a replay resumes counting.
   let signalsTaken: Int
-  /// Nil when the run made no checkpoint.
+  /// The program's saved state, from which a replay starts; nil if this run saved none. It is
+  /// unrelated to a timeline's checkpoints.
   let checkpoint: (any ProgramState)?
   /// True if a loop has saved its state, which makes the next replay cheap.
   let hasShortTape: Bool
+  /// A cache of the inputs that this run parsed, for the next replay.
   let parsedInputs: ParsedInputs?
   /// True if the shell has a trap for SIGTERM.
   let isTrapping: Bool
   let isInteractiveShell: Bool
   let place: ProcessContext.Place
+  /// True if a command has begun since the previous result.
   let hasBegunCommand: Bool
+  /// The running programs that the world can see, which excludes those inside subshells.
   let running: [RunningProgram]
   let pollingLoop: RunningLoop?
   let effort: Int
-  /// The steps that count toward the budget of a line; more than `effort` in a transparent lookahead.
+  /// The steps that count toward the budget of a line. A `Lookahead` runs a program past its waits
+  /// without replaying it. A transparent one charges what the replay would have cost, so that the
+  /// budget runs out at the same event; this then exceeds `effort`.
   var chargedEffort: Int
   let deadline: Instant?
   let failure: CommandFailure?
   /// A failure that no `if`, `&&` or `||` tested.
   let untestedFailure: CommandFailure?
   let listing: DirectoryListing?
-  /// Nil if the program is suspended. After a success, `reasons` keeps only the remarks.
+  /// Nil if the program is suspended. After a success, `reasons` keeps only the informational ones
+  /// (severity `.remark`).
   let exit: (status: Int32, session: ShellSession, reasons: [Reason])?
 
   /// Takes the effects that have accumulated since the previous result.
@@ -57,6 +68,7 @@ struct RunResult: Sendable {
     writtenPlaces = system.writtenPlaces
     system.writes = []
     system.writtenPlaces = []
+    // Counted from the start of the tape (`base`), because a replay starts there.
     progress = Process.Progress(
       output: system.pieces.shown.output - system.base.output,
       error: system.pieces.shown.error - system.base.error,
@@ -82,7 +94,8 @@ struct RunResult: Sendable {
 }
 
 extension Process {
-  /// The number of resumes after which spent effort is no longer attributed to a single burst of work.
+  /// A typed line that runs out of effort after more resumes than this is reported as running too
+  /// long, rather than as killed in a single burst of work.
   private static let longRun: Int = 40
 
   /// Runs the program over its tape until it suspends or exits.
@@ -90,6 +103,7 @@ extension Process {
     let interpreter = system.world.interpreter
     var status: Int32?
     do throws(Halt) {
+      // This process handles an HTTP request to the API server instead of running a shell line.
       if case .exchange(let exchange) = role {
         status = try exchange.run(&system)
       } else if let timeout {
@@ -115,6 +129,7 @@ extension Process {
         let message = Text(
           "This line was ended: it exceeded the work limit for one command. Its changes so far are kept. Split it into smaller commands, or limit the number of iterations.\n",
           "此行已终止：超出了单条命令的工作量上限。已完成的更改会保留。请拆成几条命令，或限制循环次数。\n")
+        // A polling loop without a deadline has a more specific message.
         let inLoop: Text? = deadline != nil ? nil : poll?.wrappedValue.message(at: system.world.now)
         system.pieces.append(.error, (inLoop ?? message)[context.language])
         status = 124

@@ -27,6 +27,7 @@ extension KubeletStartup {
   private static func flags(in text: String) -> [Flag] {
     let lines = text.split(whereSeparator: \.isNewline).filter { !$0.hasPrefix("#") }
     return lines.flatMap { line -> [Flag] in
+      // Separates the first flag from its variable, as in `KUBELET_EXTRA_ARGS=--max-pods=50`.
       let words = line.filter { !"\"'".contains($0) }.replacing("=--", with: " --").split(
         separator: " ")
       return words.indices.filter { words[$0].hasPrefix("--") }.map { index in
@@ -55,9 +56,11 @@ extension KubeletStartup {
     notes += actualFlags.compactMap { flag in
       originalFlags.contains { $0 == flag } ? nil : KubeletLimitations.flags[flag.name]
     }
+    // Invalid settings fall back to the defaults here.
     return ((try? KubeletSettings(tree, flags: actualFlags)) ?? KubeletSettings(), notes)
   }
 
+  /// The unedited text of a file that is generated for a node's kubelet or container runtime.
   static func originalText(of path: String, on host: String) -> String? {
     guard case .node(let file)? = agentFiles(of: host)[path] else { return nil }
     return file.text
@@ -67,6 +70,7 @@ extension KubeletStartup {
 extension Kubelet {
   mutating func adopt(_ settings: KubeletSettings) {
     self.settings = settings
+    // Resource usage is measured only once an eviction threshold can be met (`isWatched`).
     pressure = NodePressure(isWatched: pressure.isWatched || settings.thresholds != nil)
   }
 }

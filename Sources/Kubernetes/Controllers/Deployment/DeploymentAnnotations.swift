@@ -68,7 +68,8 @@ package enum TemplateHash {
   package static func text(_ template: PodTemplate, collisions: Int32?) -> String {
     var hash: UInt32 = 2_166_136_261
     func mix(_ byte: UInt8) { hash = (hash ^ UInt32(byte)) &* 16_777_619 }
-    // Transcripts refer to pods by name, so the hashed form is the same in every release.
+    // Transcripts refer to pods by name, so the hashed form must not change between releases. To
+    // keep it fixed, hash with default requests filled in and without a fieldRef's `apiVersion`.
     var hashed = withoutHashLabel(template)
     hashed.spec.setDefaultRequests()
     let text = hashed.tree.json().replacing(

@@ -7,11 +7,12 @@ extension AutoscalerController {
     /// The error of the condition and event `FailedGetScale`.
     struct Failure: Error {
       let message: String
-      /// The target's kind, if only its name is wrong.
+      /// The index of the target's kind in `Catalog.builtIn`, if only its name is wrong.
       var kind: Int?
     }
 
     let record: any Record
+    /// An index into `Catalog.builtIn`.
     let kind: Int
     let replicas: Int32
     let selector: Selector?

@@ -1,5 +1,6 @@
 extension ImageRegistry {
-  /// Base operating system images. Their shell exits at once if it has no input.
+  /// Base operating system images. Their shell exits at once if it has no input. `on` defaults to
+  /// Debian, and `small` is the size of a small variant, such as `slim`, in megabytes.
   static let systems: [ImageRecipe] = [
     ImageRecipe(
       "library/busybox",
@@ -44,6 +45,7 @@ extension ImageRegistry {
       "library/bash", ImageTags("4.4.23 5.0.18 5.1.16 5.2.37 5.3.3", variants: "alpine"),
       on: .alpine, megabytes: 6, entrypoint: ["docker-entrypoint.sh"], runs: ["bash"], tools: "bash"
     ),
+    // This image has no version numbers, so its versions are empty.
     ImageRecipe(
       "library/hello-world", ImageTags("", names: [("linux", "")]), on: .distroless, megabytes: 1,
       runs: ["/hello"]),

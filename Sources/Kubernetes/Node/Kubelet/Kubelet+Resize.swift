@@ -83,6 +83,7 @@ extension Kubelet {
 
   /// The PodResizePending condition for resources that do not fit on the node (`canResizePod`).
   private func obstacle(to pod: Object<Pod>) -> PodCondition? {
+    // `reports` holds the kubelet's view of its own Node.
     guard let node = reports.node else { return nil }
     var condition = PodCondition(type: "PodResizePending", status: "True")
     condition.observedGeneration = pod.metadata.generation
@@ -104,6 +105,7 @@ extension Kubelet {
   private mutating func restartForResize(
     _ worker: inout PodWorker, _ old: Container, _ registry: ImageRegistry, _ effects: inout Effects
   ) -> Bool {
+    // A spot identifies a container within the pod's worker.
     guard let spot = worker.spot(of: old.name), worker[spot].isRunning else { return false }
     let new: ResourceRequirements = worker.spec(of: spot).resources
     let needsRestart: Bool = ["cpu", "memory"].contains {
@@ -148,6 +150,7 @@ extension Kubelet {
           let allocated = worker.pod.spec.container(name)?.resources
         else { continue }
         let actual = resize?.restarting.first { $0.name == name }?.resources ?? allocated
+        // `rest` holds the API fields that have no Swift property.
         statuses[index].rest["resources"] = actual.tree
         if !allocated.requests.isEmpty {
           statuses[index].rest["allocatedResources"] = allocated.requests.tree
@@ -172,6 +175,7 @@ extension Kubelet {
       conditions[conditions.count - 1].observedGeneration = allocated
     }
     for var condition in conditions.reversed() {
+      // Keep the transition time from the status that was last sent.
       condition.lastTransitionTime =
         worker.sent?.wrappedValue.condition(condition.type)?.lastTransitionTime ?? Time(now)
       if !tracksGeneration { condition.observedGeneration = 0 }

@@ -13,6 +13,7 @@ struct PreemptionChoice: Sendable {
   /// The resources that the preemptor lacked on the node.
   let scarce: [String]
 
+  /// Builds the `Choice` with which `why` explains that this pod was evicted rather than another.
   func choice(of victim: Object<Pod>) -> Choice {
     let victimPriority: Int32 = victim.spec.priority ?? 0
     let preemptorPriority: Int32 = preemptor.spec.priority ?? 0
@@ -25,6 +26,7 @@ struct PreemptionChoice: Sendable {
           "\(preemptor.name) has a higher priority (\(preemptorPriority) against \(victimPriority)) and \(need.english)",
           "\(preemptor.name) 的优先级更高（\(preemptorPriority) 对 \(victimPriority)），且\(need.chinese)")
       ] + [amongNodes ?? amongPods].compactMap { $0 }
+    // `spared` is in the order of reprieve, so reversing it puts the closest to eviction first.
     let rest: [Object<Pod>] =
       best.victims.map(\.pod) + best.spared.reversed() + others.flatMap { $0.victims.map(\.pod) }
     let candidates: [Choice.Candidate] = ([victim] + rest.filter { $0.uid != victim.uid }).map {

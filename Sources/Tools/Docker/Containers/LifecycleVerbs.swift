@@ -76,7 +76,9 @@ struct StartVerb: DockerVerb {
       throw .failure("you cannot start and attach multiple containers at once")
     }
     let container = try docker.container(flags.positional[0])
+    // Count the existing log lines, so that only new output is shown.
     let earlier = docker.system.log(at: docker.system.place(of: container)).count
+    // Piped input must be connected before the container's process starts.
     let isPiped: Bool = flags.bool("interactive") && docker.openPipe(to: container)
     _ = try docker.ask(.start(container.id))
     return try DockerAttachment(
@@ -142,7 +144,8 @@ struct RenameVerb: DockerVerb {
 }
 
 extension DockerClient {
-  /// Asks a yes-or-no question, and reads the reply from the terminal or from piped input.
+  /// Asks a yes-or-no question for other verbs, and reads the reply from the terminal or from piped
+  /// input.
   mutating func confirms(_ question: String) throws(Halt) -> Bool {
     let answer: String
     if system.context.isInteractive, input.isEmpty {

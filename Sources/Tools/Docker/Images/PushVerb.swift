@@ -11,6 +11,7 @@ struct PushVerb: DockerVerb {
   let arguments = "[OPTIONS] NAME[:TAG]"
   let count = PositionalCount.exactly(1)
   let flags = [FlagSpec("all-tags", "a", .bool), .quiet]
+  /// Flags that are accepted and ignored.
   let ineffectiveFlags: [String] = ["disable-content-trust"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
@@ -40,10 +41,12 @@ struct PushVerb: DockerVerb {
     func show(_ image: DockerImage, _ states: [String]) {
       for (layer, state) in zip(image.layers.filter { !$0.isEmpty }, states).reversed()
       where !isQuiet {
+        // A short layer ID is the first 12 digits after `sha256:`.
         docker.system.print("\(layer.digest.dropFirst(7).prefix(12)): \(state)")
       }
     }
     var states: [String] = []
+    // `try` returns the engine's refusal as a result instead of throwing it.
     if case .success(.image(let image)) = try docker.try(.image(name)) {
       guard docker.mayPush(ImageName(name).repository) else {
         show(image, image.layers.map { _ in "Preparing" })

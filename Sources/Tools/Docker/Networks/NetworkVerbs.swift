@@ -67,6 +67,7 @@ struct NetworkCreateVerb: DockerVerb {
     let driver = flags.string("driver")
     // Only the first IPv4 subnet is simulated.
     let subnet = flags.list("subnet").first { !$0.contains(":") } ?? ""
+    // `report` shows a note that the option is not simulated.
     for other in flags.list("subnet") where other != subnet {
       docker.report(flag: "subnet", value: other)
     }

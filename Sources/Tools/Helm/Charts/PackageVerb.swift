@@ -4,6 +4,8 @@ import Flags
 import Sprig
 import Tree
 
+/// `helm package`: writes each chart as an archive. The signing flags are parsed, but nothing is
+/// signed.
 struct PackageVerb: HelmVerb {
   let path: [String] = ["package"]
   let usage: String = "[CHART_PATH] [...]"
@@ -19,6 +21,7 @@ struct PackageVerb: HelmVerb {
       if flags.bool("dependency-update") {
         try DependencyFetchVerb(usesLock: false).fetch(into: folder, flags, &system)
       }
+      // `detect` validates Chart.yaml. `isWhole` also reads the files that only packaging needs.
       if try ChartFolder.exists(folder, &system) { try ChartSource.detect(in: folder, &system) }
       var chart: Chart = try ChartSource.local(folder, isWhole: true, &system)
       guard chart.hasUsableFormat else { throw ChartFailure.unusableFormat.halt(&system) }

@@ -94,6 +94,8 @@ struct Configuration {
 
   /// Fails if the selected context, cluster or user is not in the kubeconfig.
   func check(_ flags: ParsedFlags, _ verb: any Verb) throws(Halt) {
+    // A bad `--context` is reported before a bad `--cluster` or `--user`, and a bad current context
+    // after them.
     if flags.isSet("context") { try checkContext(verb) }
     for (flag, list, problem) in [
       ("cluster", "clusters", "no server found for cluster"),

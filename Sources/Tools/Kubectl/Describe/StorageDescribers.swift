@@ -72,6 +72,7 @@ struct ClaimDescriber: KindDescriber {
       }
     }
     page.lines("Used By", users.map(\.name).sortedByBytes())
+    // `Probe` selects the column LastProbeTime, rather than LastHeartbeatTime.
     page.conditions(of: tree, checked: "Probe")
   }
 }
@@ -99,6 +100,7 @@ struct StorageClassDescriber: KindDescriber {
   }
 }
 
+/// Describes a PriorityClass, which is a scheduling kind and not a storage kind.
 struct PriorityClassDescriber: KindDescriber {
   let kinds = ["PriorityClass.scheduling.k8s.io"]
 

@@ -32,6 +32,7 @@ struct Kustomization {
       var objects: [KustomizedObject] = []
       try kustomization.accumulate(&objects, &kubectl)
       for index in objects.indices where objects[index].wantsHash {
+        // Unlike kubectl, kustomize leaves the object's name out of the hash.
         objects[index].tree = ContentHash.named(objects[index].tree, countsName: false)
       }
       KustomizeReferences.follow(&objects)
@@ -188,6 +189,7 @@ struct Kustomization {
   private func add(
     _ entry: String, to objects: inout [KustomizedObject], _ kubectl: inout KubectlSession
   ) throws(Halt) {
+    // A URL is served from the world's own pages or a built-in site, instead of the internet.
     if let text = kubectl.system.ownPages[entry] ?? Sites.resource(entry) {
       kubectl.system.report(PathLimitations.example(at: entry))
       try Self.connect(to: entry, &kubectl)
@@ -201,6 +203,7 @@ struct Kustomization {
       "accumulating resources: accumulation err='accumulating resources from '\(entry)': "
     switch try kubectl.system.find(path) {
     case .text(let text):
+      // kustomize also tries a failed file as a folder, and appends that error.
       let noFolder = "': must build at directory: '\(absolutePath)': file is not directory"
       if let problem = loader.restriction(on: absolutePath, kubectl.system) {
         kubectl.system.explain(

@@ -39,6 +39,7 @@ struct Expose: Verb {
         service = LastApplied.saved(
           kubectl.release.serialized(service), kubectl.kindType(of: service))
       }
+      // `reportTyped` prints the result, with JSON fields in Go struct order.
       if dryRun != .client { service = try kubectl.create(service, flags, failure: nil) }
       try kubectl.reportTyped(service, "exposed", flags)
     }
@@ -122,7 +123,8 @@ struct Expose: Verb {
 
 }
 
-/// The parts of an object that `expose` uses: the labels of its pods, and their ports.
+/// The parts of an object that `expose` uses: the selector and ports of its pods, and the object's
+/// own labels.
 struct ExposedWorkload {
   var selector = Fields()
   var ports: [(number: Int64, protocolName: String)] = []

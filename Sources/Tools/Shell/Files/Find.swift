@@ -44,6 +44,7 @@ private struct Search {
   private var deletes = false
   private var separator = "\n"
   private let now: Int64
+  /// The names and metadata of the real disk's files below the starting point, from `survey`.
   private(set) var disk = DiskSurvey()
 
   init(_ words: [String], _ system: inout System) throws(Halt) {
@@ -56,6 +57,7 @@ private struct Search {
         continue
       }
       if ["-print", "-a", "-and"].contains(word) { continue }
+      // This table lists the valid predicates that are not simulated.
       if FlagTables.shell["find"].contains(word) { throw system.unsimulated("find " + word) }
       if word == "-print0" {
         separator = "\0"
@@ -120,6 +122,7 @@ private struct Search {
     return .age(sign: sign, Int64(number), unitSeconds: word == "-mtime" ? 86_400 : 60)
   }
 
+  /// Fetches the real disk's listing below `start` before the walk.
   mutating func survey(_ start: String, _ system: inout System) throws(Halt) {
     // `-empty` looks one level further.
     let looksInside: Bool = tests.contains { if case .empty = $0.test { true } else { false } }

@@ -13,6 +13,7 @@ extension JQInterpreter {
     "sub": "gsub", "to_number": "tonumber", "to_string": "tostring", "upcase": "ascii_upcase",
   ]
 
+  /// Evaluates a yq function. The name `.` is member access, as in `.key`.
   func callYQ(_ name: String, _ arguments: [JQNode], _ input: LocatedValue, _ emit: Receiver)
     throws(JQFailure)
   {
@@ -29,6 +30,7 @@ extension JQInterpreter {
       try emit(LocatedValue(value: .bool(false)))
     case ("map", _, .null): try emit(LocatedValue(value: .array([])))
     case ("env", .call(let variable, _)?, _), ("strenv", .call(let variable, _)?, _):
+      // The parser prefixes function names with `yq`, including this variable's name.
       let text: String = variables[variable]?.text ?? ""
       if name == "env", text.isEmpty {
         throw .message("value for env variable '\(variable.dropFirst(2))' not provided in env()")
@@ -52,6 +54,7 @@ extension JQInterpreter {
   {
     switch (symbol, left, right) {
     case ("==", _, .string(let pattern)), ("!=", _, .string(let pattern)):
+      // yq compares with a string as a glob, in which only `*` and `?` are special.
       let scalars = Array(pattern.unicodeScalars)
       return .bool(
         Glob(scalars, quoted: scalars.map { $0 != "*" && $0 != "?" }).matches(left.text)

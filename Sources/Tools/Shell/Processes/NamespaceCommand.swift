@@ -40,9 +40,11 @@ struct NamespaceCommand {
       let line: String = command.map(shellQuoted).joined(separator: " ")
       status = try Self.run(line, in: network, input: input, &system)
     }
+    // With `-all`, the exit codes of the individual commands are ignored.
     return isForAll ? 0 : status
   }
 
+  /// Runs a line as a child process in the network namespace of the `Place` `network`.
   static func run(_ line: String, in network: Place, input: String, _ system: inout System)
     throws(Halt) -> Int32
   {

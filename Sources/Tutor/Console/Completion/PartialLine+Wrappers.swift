@@ -9,6 +9,8 @@ extension PartialLine {
     var takesScript: Bool = false
   }
 
+  /// `on` and `capture` are kubestep's own commands: `on` runs a command on another machine, and
+  /// `capture` records its packets.
   private static let wrappers: [String: Wrapper] = [
     "busybox": Wrapper(), "command": Wrapper(), "exec": Wrapper(), "nohup": Wrapper(),
     "setsid": Wrapper(), "time": Wrapper(), "env": Wrapper(valueOptions: "uC"),
@@ -34,6 +36,8 @@ extension PartialLine {
     return line
   }
 
+  /// The line without its outermost wrapper; nil if it has none. `words` holds only the finished
+  /// words, and `current` is the word being typed.
   private var unwrapped: PartialLine? {
     guard let first = words.first, !isRedirected else { return nil }
     var inner: PartialLine = self

@@ -16,8 +16,10 @@ package struct LessonPart: Sendable {
     ]
   }
 
-  /// The parts in a `lesson.yaml`. A lesson that lists none is one part.
+  /// The parts in a `lesson.yaml`. A lesson that lists none is one part. `report` logs a problem
+  /// and continues, or throws if the file has no log.
   static func list(in root: Entry) throws(LessonProblem) -> [LessonPart] {
+    // `brief` is a scalar's text without quotes.
     let steps: [String] = root["steps"]?.items.map { $0["id"]?.value.brief ?? $0.path } ?? []
     guard let listed = root["parts"] else {
       let title: Text = try root.required("title").bothLanguages()

@@ -25,6 +25,8 @@ extension Console: Session {
   package var console: Console { self }
 
   package var shortPrompt: String {
+    // The past is marked whether or not the learner has only looked at it (`isLookingBack`).
+    // `promptElsewhere` is the prompt of an interactive program or SSH session.
     (isLookingBack || timeline.isInPast ? pastMarker : "") + (promptElsewhere ?? "$ ")
   }
 

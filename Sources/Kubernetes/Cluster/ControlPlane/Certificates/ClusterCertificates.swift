@@ -6,8 +6,8 @@ import Wire
 
 /// The keys and certificates of a control plane, as kubeadm creates them (`/etc/kubernetes/pki`).
 ///
-/// Each is derived from its name and its machine, so none is stored and each is generated on
-/// demand.
+/// Each is derived from its name and its machine, and generated on demand. The exception is `ca`,
+/// which is always `CertificateAuthority.cluster`.
 package struct ClusterCertificates: Hashable, Sendable {
   private let host: String
   private let address: String
@@ -88,6 +88,7 @@ package struct ClusterCertificates: Hashable, Sendable {
     case item.authority: return authority.certificate(serial: serial)
     default:
       guard let key = key(name), let subject = subject(item) else { return nil }
+      // The API server's serial number is a constant. The others are derived from their seeds.
       return authority.sign(
         subject, key.publicKey, purpose: item.purposes, hosts: hosts(item).joined(separator: ","),
         from: since, seconds: 31_536_000,

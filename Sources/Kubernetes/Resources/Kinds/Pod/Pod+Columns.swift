@@ -23,6 +23,7 @@ extension Pod {
     Column("Node", wide: true) { pod, _ in pod.spec.nodeName.orNone },
     Column("Nominated Node", wide: true) { pod, _ in pod.status.nominatedNodeName.orNone },
     Column("Readiness Gates", wide: true) { pod, _ in
+      // `rest` holds the API fields that have no Swift property.
       let gates = pod.spec.rest["readinessGates"]?.array ?? []
       let passed = gates.count {
         pod.status.condition($0["conditionType"]?.string ?? "")?.status == "True"

@@ -88,8 +88,8 @@ struct ComposeSources {
     }
     var directory = start
     var found = try existing(fileNames, in: directory)
-    // Stop at the home directory. Above it is the real disk, which the user has not chosen to
-    // share.
+    // Stop at the simulated home directory. A path above it would be looked up on the real disk,
+    // which the user has not chosen to share.
     while found.isEmpty, directory.hasPrefix(ShellSession.home + "/") {
       directory = FilePath.split(directory).folder
       found = try existing(fileNames, in: directory)

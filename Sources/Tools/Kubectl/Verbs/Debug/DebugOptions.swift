@@ -137,6 +137,7 @@ struct DebugOptions {
     var metadata: Value = [
       "name": .string(flags.string("copy-to")), "namespace": .string(namespace),
     ]
+    // It is the profile that strips labels and annotations, so without one they are kept.
     for field in ["labels", "annotations"] where !appliesProfile || flags.bool("keep-" + field) {
       metadata[field] = pod.at("metadata", field)
     }

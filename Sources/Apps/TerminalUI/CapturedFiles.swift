@@ -1,5 +1,6 @@
 import AppSupport
 import Messages
+import Platform
 
 /// Writes the files of `capture` and `save` to disk. No other simulated file leaves the world.
 ///
@@ -26,9 +27,9 @@ struct CapturedFiles {
       guard typedNames.contains(path) else {
         return (path, Text("its name was not typed in this session", "这个文件名不是在这里输入的")[language])
       }
+      let isExisting: Bool = (try? FileStatus(of: path)) != nil
       guard let error = Disk.put(path, bytes) else { return nil }
-      // `save` recognizes this error by its English text, and prints its own advice instead.
-      let isExisting: Bool = error.english == "file exists"
+      // `save` recognizes an existing file by the English error, and prints its own advice instead.
       return (path, isExisting ? error.english : error[language])
     }
   }

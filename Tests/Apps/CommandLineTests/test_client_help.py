@@ -93,7 +93,7 @@ def test_listed_flags_are_accepted():
 )
 def test_every_flag_that_the_code_reads_is_listed(program, sources, unlisted):
     code = "".join(path.read_text() for path in (ROOT / "Sources/Tools").glob(sources))
-    read = set(re.findall(r'\b(?:flags|global|given|line)(?:\.(?!range)\w+\(|\[)"(\w[\w-]*)"', code))
+    read = set(re.findall(r'\b(?:flags|global|given|line|parsed)(?:\.(?!range)\w+\(|\[)"(\w[\w-]*)"', code))
     listed = {flag.lstrip("-") for name, page in pages().items() if name.startswith(program) for flag in flags(page)}
     assert read and read - listed <= set(unlisted.split())
 

@@ -1,5 +1,6 @@
 import Cluster
 import Patterns
+import Tree
 
 /// Executes an awk program: call `begin`, then `take` for each input line, then `end`.
 struct AwkInterpreter {
@@ -272,9 +273,9 @@ struct AwkInterpreter {
       }
     }
     if isNumber(left), isNumber(right) {
-      return ThreeWayComparison.compare(numbers: number(left), number(right))
+      return threeWayComparison(number(left), number(right))
     }
-    return ThreeWayComparison.compare(strings: string(left), string(right))
+    return threeWayComparison(bytesOf: string(left), string(right))
   }
 
   private func calculate(_ symbol: String, _ left: AwkNumber, _ right: AwkNumber) -> AwkNumber {

@@ -1,5 +1,6 @@
 import Cluster
 import Patterns
+import Tree
 
 /// `expr`: evaluates an expression with one token in each argument (POSIX.1-2017, expr).
 struct Expr: Command {
@@ -102,9 +103,9 @@ struct Expr: Command {
     private func compare(_ symbol: String, _ left: String, _ right: String) -> Bool {
       let order: Int
       if let first = Int(left), let second = Int(right) {
-        order = ThreeWayComparison.compare(numbers: first, second)
+        order = threeWayComparison(first, second)
       } else {
-        order = ThreeWayComparison.compare(strings: left, right)
+        order = threeWayComparison(bytesOf: left, right)
       }
       switch symbol {
       case "!=": return order != 0

@@ -41,7 +41,7 @@ struct Sort: Command {
         if result != 0 { return key.flags.contains("r") ? -result : result }
       }
       guard lastResort else { return 0 }
-      let result = ThreeWayComparison.compare(strings: left, right)
+      let result = threeWayComparison(bytesOf: left, right)
       return global.contains("r") ? -result : result
     }
     // Charge for about n log2(n) comparisons.
@@ -137,7 +137,7 @@ struct Sort: Command {
       right = right.uppercased()
     }
     if flags.contains("V") { return NumericOrder.versionOrder(left, right) }
-    return ThreeWayComparison.compare(strings: left, right)
+    return threeWayComparison(bytesOf: left, right)
   }
 }
 
@@ -172,7 +172,7 @@ enum NumericOrder {
     func magnitude(_ other: Decimal) -> Int {
       if whole.count != other.whole.count { return whole.count < other.whole.count ? -1 : 1 }
       if whole != other.whole { return whole.precedes(other.whole) ? -1 : 1 }
-      return ThreeWayComparison.compare(strings: fraction, other.fraction)
+      return threeWayComparison(bytesOf: fraction, other.fraction)
     }
   }
 
@@ -195,7 +195,7 @@ enum NumericOrder {
       let size = isZero ? 0 : 1 + (letter.flatMap { units.firstIndex(of: $0) }.map { $0 + 1 } ?? 0)
       return number.isNegative ? -size : size
     }
-    let unitOrder: Int = ThreeWayComparison.compare(numbers: unit(first), unit(second))
+    let unitOrder: Int = threeWayComparison(unit(first), unit(second))
     return unitOrder == 0 ? order(first, second) : unitOrder
   }
 

@@ -113,8 +113,7 @@ extension ScriptParser {
   }
 
   private mutating func attempt() throws(ScriptProblem) -> ScriptStatement {
-    let line = line
-    var body = try body()
+    let body = try body()
     var catches: [ScriptCatch] = []
     while consume("except") {
       var kinds: [String] = []
@@ -132,19 +131,9 @@ extension ScriptParser {
       }
       catches.append(ScriptCatch(kinds: kinds, name: target, body: try self.body()))
     }
-    if consume("else") {
-      // The handlers must not catch errors of the `else` block, so it runs after an inner `try`,
-      // if a hidden variable says that the body reached its end.
-      let completed = "<try \(line)>"
-      body.append(.declare(.name(completed), .value(.flag(true)), line: line))
-      body = [
-        .declare(.name(completed), .value(.flag(false)), line: line),
-        .tryCatch(body, catches, finally: []),
-        .conditional([(.name(completed), try self.body())], otherwise: []),
-      ]
-      catches = []
-    }
-    return .tryCatch(body, catches, finally: consume("finally") ? try self.body() : [])
+    let elseBody: [ScriptStatement] = consume("else") ? try self.body() : []
+    let finallyBody: [ScriptStatement] = consume("finally") ? try self.body() : []
+    return .tryCatch(body, catches, otherwise: elseBody, finally: finallyBody)
   }
 
   private mutating func simple(_ line: Int) throws(ScriptProblem) -> [ScriptStatement] {

@@ -291,8 +291,8 @@ struct ScriptRun {
         if let flow = try iterate(body, scope, of: statement) { return flow }
         if let update { _ = try evaluate(update, scope) }
       }
-    case .tryCatch(let body, let catches, let finallyBody):
-      return try attempt(body, catches, finallyBody, scope)
+    case .tryCatch(let body, let catches, let elseBody, let finallyBody):
+      return try attempt(body, catches, elseBody, finallyBody, scope)
     case .raise(let value, let line):
       self.line = line
       guard let value else { throw .raised(caught) }
@@ -332,13 +332,21 @@ struct ScriptRun {
   }
 
   private mutating func attempt(
-    _ body: [ScriptStatement], _ catches: [ScriptCatch], _ finallyBody: [ScriptStatement],
+    _ body: [ScriptStatement], _ catches: [ScriptCatch], _ elseBody: [ScriptStatement],
+    _ finallyBody: [ScriptStatement],
     _ scope: Int
   ) throws(ScriptStop) -> Flow {
     var outcome: Result<Flow, ScriptStop>
-    do throws(ScriptStop) { outcome = .success(try run(body, scope)) } catch {
+    var reachedEnd = false
+    do throws(ScriptStop) {
+      let flow: Flow = try run(body, scope)
+      if case .next = flow { reachedEnd = true }
+      outcome = .success(flow)
+    } catch {
       outcome = .failure(
-        suspending(error) { $0.rest = [.tryCatch($0.rest, catches, finally: finallyBody)] })
+        suspending(error) {
+          $0.rest = [.tryCatch($0.rest, catches, otherwise: elseBody, finally: finallyBody)]
+        })
       if case .raised(let value) = error,
         let catchClause = catches.first(where: { isCaught(value, by: $0.kinds) })
       {
@@ -360,6 +368,10 @@ struct ScriptRun {
             })
         }
       }
+    }
+    if reachedEnd, !elseBody.isEmpty {
+      // The `else` block has the same `finally` block, but no handlers.
+      return try attempt(elseBody, [], [], finallyBody, scope)
     }
     switch outcome {
     case .failure(.host), .failure(.sleeping): return try outcome.get()

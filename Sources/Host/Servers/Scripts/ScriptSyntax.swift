@@ -70,7 +70,9 @@ indirect enum ScriptStatement: Sendable {
   case forEach(ScriptTarget, in: ScriptExpression, ofKeys: Bool, [ScriptStatement])
   /// A C-style `for` loop: initializers, condition, update and body.
   case forLoop([ScriptStatement], ScriptExpression?, ScriptExpression?, [ScriptStatement])
-  case tryCatch([ScriptStatement], [ScriptCatch], finally: [ScriptStatement])
+  /// `otherwise` is Python's `else` block, which runs if the body reaches its end.
+  case tryCatch(
+    [ScriptStatement], [ScriptCatch], otherwise: [ScriptStatement] = [], finally: [ScriptStatement])
   case raise(ScriptExpression?, line: Int)
   case returnValue(ScriptExpression?)
   case breakLoop

@@ -73,9 +73,17 @@ extension Fabric {
 }
 
 extension NetworkNamespace {
-  /// The default values of parameters that are only stored, without a dedicated property.
-  static let defaults: [(name: String, value: String)] = [
-    ("net.ipv4.icmp_echo_ignore_all", "0"), ("net.ipv4.icmp_ratelimit", "1000"),
+  /// The default values of the parameters in `settings`, which have no dedicated property.
+  static let defaults: [(name: String, value: String)] = effectiveDefaults + ignoredDefaults
+
+  /// The parameters that the network stack reads by name.
+  private static let effectiveDefaults: [(name: String, value: String)] = [
+    ("net.ipv4.icmp_echo_ignore_all", "0")
+  ]
+
+  /// The parameters that are only stored.
+  private static let ignoredDefaults: [(name: String, value: String)] = [
+    ("net.ipv4.icmp_ratelimit", "1000"),
     ("net.ipv4.ip_local_port_range", "32768\t60999"),
     ("net.ipv4.neigh.default.base_reachable_time_ms", "30000"),
     ("net.ipv4.neigh.default.delay_first_probe_time", "5"),
@@ -104,9 +112,9 @@ extension NetworkNamespace {
 
   /// False for a parameter whose value is stored but not used.
   static func takesEffect(_ name: String) -> Bool {
-    if name == "net.ipv4.icmp_echo_ignore_all" { return true }
     if name.hasSuffix(".forwarding") { return name == "net.ipv4.conf.all.forwarding" }
-    return !defaults.contains { $0.name == name } && !name.hasPrefix("net.ipv4.conf.default.")
+    if name.hasPrefix("net.ipv4.conf.default.") { return false }
+    return !ignoredDefaults.contains { $0.name == name }
   }
 
   /// The names that `sysctl -a` lists.

@@ -40,9 +40,8 @@ package protocol FrontEnd {
   /// Asks whether to keep waiting for a loop. If this returns nil, the reply comes later, and the
   /// line waits for `SessionDriver.finishWait`.
   func askToKeepWaiting(_ language: Language) -> Bool?
-  /// Writes files to the learner's disk, and returns those that could not be written.
-  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
-    -> [(path: String, problem: String)]
+  /// Creates a file on the learner's disk, and returns nil on success.
+  func write(_ bytes: [UInt8], to path: String, _ language: Language) -> WriteFailure?
 
   /// Starts or stops the live view, and returns the exit code.
   func setView(isOn: Bool, showing session: any Session) -> Int32

@@ -385,17 +385,21 @@ package final class SessionDriver<Front: FrontEnd> {
   ///   instead of shown, so that the session can report it.
   @discardableResult
   private func writeFiles(requested: String? = nil) -> String? {
-    let files: [(path: String, bytes: [UInt8])] = session.drainFiles()
-    let failures: [(path: String, problem: String)] = frontEnd.write(files, session.language)
-    for file in files
-    where file.path == requested && !failures.contains(where: { $0.path == requested }) {
-      policy.noteSaved(file.path, file.bytes)
-    }
-    for (path, problem) in failures where path != requested {
+    let language: Language = session.language
+    var requestedProblem: String?
+    for (path, bytes) in session.drainFiles() {
+      guard let failure = frontEnd.write(bytes, to: path, language) else {
+        if path == requested { policy.noteSaved(path, bytes) }
+        continue
+      }
+      if path == requested {
+        requestedProblem = failure.problem(language)
+        continue
+      }
       hasFileProblem = true
-      frontEnd.show(Span(.error, "kubestep: \(path): \(problem)\n"))
+      frontEnd.show(Span(.error, "kubestep: \(path): \(failure.reason[language])\n"))
     }
-    return failures.first { $0.path == requested }?.problem
+    return requestedProblem
   }
 
   /// Shows and records the session's pending output. Returns true if there was any.

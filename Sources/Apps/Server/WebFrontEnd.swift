@@ -101,18 +101,16 @@ final class WebFrontEnd: FrontEnd {
   func edit(_ edit: Edit, _ language: Language) -> File? { nil }
   func askToKeepWaiting(_ language: Language) -> Bool? { nil }
 
-  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
-    -> [(path: String, problem: String)]
-  {
-    files.compactMap { path, bytes in
-      guard let store = self.files else { return (path, SystemError.permissionDenied.text.english) }
-      guard !store.has(path) else { return (path, SystemError.fileExists.text.english) }
-      do throws(WebError) { try store.put(path, bytes) } catch {
-        return (path, String(error.text[language].dropLast()))
-      }
-      say(Text("You can download \(path) under Files.", "可以在“文件”中下载 \(path)。")[language])
-      return nil
+  func write(_ bytes: [UInt8], to path: String, _ language: Language) -> WriteFailure? {
+    guard let store = files else { return .other(SystemError.permissionDenied.text) }
+    guard !store.has(path) else { return .fileExists }
+    do throws(WebError) { try store.put(path, bytes) } catch {
+      // The reason goes into another sentence, so it loses its period.
+      let sentence: Text = error.text
+      return .other(Text(String(sentence.english.dropLast()), String(sentence.chinese.dropLast())))
     }
+    say(Text("You can download \(path) under Files.", "可以在“文件”中下载 \(path)。")[language])
+    return nil
   }
 
   func setView(isOn: Bool, showing session: any Session) -> Int32 {

@@ -1,4 +1,5 @@
 import AppSupport
+import Driver
 import Messages
 import Platform
 
@@ -19,18 +20,13 @@ struct CapturedFiles {
     }
   }
 
-  /// Writes the files, and returns each one that was not written with the reason.
-  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language) -> [(
-    path: String, problem: String
-  )] {
-    files.compactMap { path, bytes in
-      guard typedNames.contains(path) else {
-        return (path, Text("its name was not typed in this session", "这个文件名不是在这里输入的")[language])
-      }
-      let isExisting: Bool = (try? FileStatus(of: path)) != nil
-      guard let error = Disk.put(path, bytes) else { return nil }
-      // `save` recognizes an existing file by the English error, and prints its own advice instead.
-      return (path, isExisting ? error.english : error[language])
+  /// Creates the file, and returns nil on success.
+  func write(_ bytes: [UInt8], to path: String) -> WriteFailure? {
+    guard typedNames.contains(path) else {
+      return .other(Text("its name was not typed in this session", "这个文件名不是在这里输入的"))
     }
+    let isExisting: Bool = (try? FileStatus(of: path)) != nil
+    guard let reason = Disk.put(path, bytes) else { return nil }
+    return isExisting ? .fileExists : .other(reason)
   }
 }

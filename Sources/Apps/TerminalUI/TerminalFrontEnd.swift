@@ -114,10 +114,8 @@ package final class TerminalFrontEnd: FrontEnd {
     return true
   }
 
-  package func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
-    -> [(path: String, problem: String)]
-  {
-    captured.write(files, language)
+  package func write(_ bytes: [UInt8], to path: String, _ language: Language) -> WriteFailure? {
+    captured.write(bytes, to: path)
   }
 
   package func setView(isOn: Bool, showing session: any Session) -> Int32 {

@@ -4,6 +4,9 @@ import Simulation
 /// The result of a program's request for a disk file: its text, a deferred file, or the system's
 /// error message in `problem`.
 package struct DiskFile: Hashable, Sendable {
+  /// The `problem` of a file that `save` did not overwrite. Transcripts store it in every language.
+  package static let existingFileProblem: String = "file exists"
+
   package let path: String
   package var text: String?
   var problem: String = ""

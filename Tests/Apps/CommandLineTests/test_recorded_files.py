@@ -205,3 +205,11 @@ def test_a_failed_save_is_explained_in_the_language_of_the_session():
     assert "磁盘上已有 taken" in result.stdout + result.stderr
     assert verdict(grade("a.cast")[0])[0] == "verified"
     assert "没有那个文件或目录" in result.stdout + result.stderr
+
+
+@pytest.mark.parametrize(("language", "reason"), [("en", "file exists"), ("zh-Hans", "文件已存在")])
+def test_capture_keeps_an_existing_file(language, reason):
+    write("taken.pcapng", "old\n")
+    result = run("sandbox", "--lang", language, lines=["capture taken.pcapng on node-1 ping -c 1 node-2"])
+    assert f"kubestep: taken.pcapng: {reason}" in result.stderr
+    assert Path("taken.pcapng").read_text() == "old\n"

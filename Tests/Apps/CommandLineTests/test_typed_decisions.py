@@ -39,7 +39,6 @@ JUSTIFIED: dict[str, dict[str, int]] = {
         "YAMLComposer": 1,
         "System+Files": 2,
         "Ls": 1,
-        "SaveVerb": 1,
     },
     "The first transcript format has only the screen": {"Format1": 1},
     "It lints what a lesson prints": {"PracticeProof+Interview": 1, "LessonProof+Play": 1, "LessonProof+Screens": 1},

@@ -44,11 +44,9 @@ final class MemoryFrontEnd: FrontEnd {
 
   func askToKeepWaiting(_ language: Language) -> Bool? { nil }
 
-  func write(_ files: [(path: String, bytes: [UInt8])], _ language: Language)
-    -> [(path: String, problem: String)]
-  {
-    for file in files { self.files[file.path] = String(decoding: file.bytes, as: UTF8.self) }
-    return []
+  func write(_ bytes: [UInt8], to path: String, _ language: Language) -> WriteFailure? {
+    files[path] = String(decoding: bytes, as: UTF8.self)
+    return nil
   }
 
   func setView(isOn: Bool, showing session: any Session) -> Int32 {

@@ -67,7 +67,7 @@ extension Console {
     let target = saving.target
     guard found == saving.text else {
       let text =
-        problem == "file exists"
+        problem == DiskFile.existingFileProblem
         ? Text(
           "\(target) already exists on your disk and was not overwritten. To use another name, type save \(name) NAME.",
           "磁盘上已有 \(target)，不会覆盖。可用 save \(name) 名称 另存。")

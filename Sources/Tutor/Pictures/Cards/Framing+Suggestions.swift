@@ -68,7 +68,7 @@ extension Framing {
       return name.map { [scope + "release/" + $0] } ?? []
     }
     guard has("kubectl", "k") else { return [] }
-    // Reading commands. `no` is the prefix of `no`, `node` and `nodes`.
+    // Reading commands. Every name of the nodes resource starts with its short name, `no`.
     if after("top", "describe")?.hasPrefix("no") == true { return ["nodes", "requests"] }
     if after("get") == "pods", has("-l") { return [scope + "selector", scope + "pods", "labels"] }
     if let kind = after("get"), has("-l", "--show-labels") { return [scope + kind, "labels"] }

@@ -333,8 +333,7 @@ struct ScriptRun {
 
   private mutating func attempt(
     _ body: [ScriptStatement], _ catches: [ScriptCatch], _ elseBody: [ScriptStatement],
-    _ finallyBody: [ScriptStatement],
-    _ scope: Int
+    _ finallyBody: [ScriptStatement], _ scope: Int
   ) throws(ScriptStop) -> Flow {
     var outcome: Result<Flow, ScriptStop>
     var reachedEnd = false

@@ -43,7 +43,9 @@ def linux_scripts():
 
 def test_page_is_short():
     assert [line for line in PAGE.splitlines() if len(line) > 400] == []
-    assert len(PAGE) < 85_000
+    differences = sum(map(len, LISTS.values()))
+    assert differences < 22_000
+    assert len(PAGE) - differences < 65_000
     assert len(TOPICS) == len(re.findall(r"(?m)^## ", PAGE)) > 0
 
 

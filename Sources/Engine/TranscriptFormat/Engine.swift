@@ -1,4 +1,4 @@
 /// The identity of this program, as transcripts record it.
 package enum Engine {
-  package static let version: String = "0.9.0"
+  package static let version: String = "0.10.0"
 }

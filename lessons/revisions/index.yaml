@@ -116,54 +116,54 @@ revisions:
   - {subject: lesson-cluster-maintenance, number: 3, releases: ["0.8.0"], contents: ["9fc61c2fb446d0cc28c7fad35ee6b1d0","ca38b86c1f1690ef2e074c08088c9559","2609a0ff3640af6589a4ac91fb558765"]}
   - {subject: lesson-troubleshooting, number: 8, releases: ["0.8.0"], contents: ["832ead13867679758a74f6f3adeaa754"]}
   - {subject: lesson-flannel, number: 11, releases: ["0.8.0"], contents: ["4655ecff16210b1a48db45a3dba87d87","df309690c9b7daf653db7943b4de84c7"]}
-  - {subject: lesson-workloads, number: 9, releases: ["0.9.0"], contents: ["034754f05f7f4d4b147270a559277256"]}
+  - {subject: lesson-workloads, number: 9, releases: ["0.9.0","0.10.0"], contents: ["034754f05f7f4d4b147270a559277256"]}
   - {subject: lesson-architecture, number: 10, releases: ["0.9.0"], contents: ["9b0904d3e3cec0f8a2f77a745eb2550f","1375349c61686b10e95c6f49212745a1"]}
   - {subject: lesson-images-and-containers, number: 8, releases: ["0.9.0"], contents: ["f357e57c6f3074af1792e6b8e8157a47","c27066ce006c0aa30f4778c5fe8f3cb0"]}
   - {subject: lesson-configuration-and-storage, number: 8, releases: ["0.9.0"], contents: ["1804d405b53352d48ca4a162bb9d5929"]}
   - {subject: lesson-jobs-and-quotas, number: 4, releases: ["0.9.0"], contents: ["04a76066731e7a0ee19b7505b0abf98d"]}
   - {subject: lesson-helm-and-kustomize, number: 6, releases: ["0.9.0"], contents: ["1369f03fe5f4283aa253105cd87b3d71"]}
-  - {subject: lesson-dns-and-network-policy, number: 4, releases: ["0.9.0"], contents: ["7d8c2941c46801cb3690e20a58928ee0"]}
-  - {subject: lesson-pod-network, number: 11, releases: ["0.9.0"], contents: ["e2361c349c162124a7ff18c0dc48bbe2"]}
-  - {subject: lesson-load-balancers, number: 9, releases: ["0.9.0"], contents: ["ffb6320eb45af06ca3eece8127e73042"]}
+  - {subject: lesson-dns-and-network-policy, number: 4, releases: ["0.9.0","0.10.0"], contents: ["7d8c2941c46801cb3690e20a58928ee0"]}
+  - {subject: lesson-pod-network, number: 11, releases: ["0.9.0","0.10.0"], contents: ["e2361c349c162124a7ff18c0dc48bbe2"]}
+  - {subject: lesson-load-balancers, number: 9, releases: ["0.9.0","0.10.0"], contents: ["ffb6320eb45af06ca3eece8127e73042"]}
   - {subject: lesson-scheduler, number: 8, releases: ["0.9.0"], contents: ["2ce7d2d186b1f74885b7f2c0e012a679"]}
   - {subject: lesson-controller-manager, number: 9, releases: ["0.9.0"], contents: ["e286c7e65ec5e7e9cbff0e752ca8a9c6"]}
   - {subject: lesson-etcd, number: 8, releases: ["0.9.0"], contents: ["07537209ba50dfc6acbf941b9e0afa75"]}
-  - {subject: lesson-clusters, number: 10, releases: ["0.9.0"], contents: ["75f2b6afcd58e2ac3b61d1eb40cc15ce"]}
-  - {subject: lesson-access-control, number: 8, releases: ["0.9.0"], contents: ["bdaa7ae76b569eb9557fe51869b4321c"]}
+  - {subject: lesson-clusters, number: 10, releases: ["0.9.0","0.10.0"], contents: ["75f2b6afcd58e2ac3b61d1eb40cc15ce"]}
+  - {subject: lesson-access-control, number: 8, releases: ["0.9.0","0.10.0"], contents: ["bdaa7ae76b569eb9557fe51869b4321c"]}
   - {subject: lesson-cluster-maintenance, number: 4, releases: ["0.9.0"], contents: ["2dbe6bf3a3365d33e562765a119931ad"]}
   - {subject: lesson-troubleshooting, number: 9, releases: ["0.9.0"], contents: ["4062ebad5013dc9c7190ba60e8de5ad1"]}
-  - {subject: lesson-services, number: 11, releases: ["0.9.0"], contents: ["7db3151a17a2fd13b6fb8e4200c09e46","bf53ac7ebd5a36a0490512c975272afd"]}
+  - {subject: lesson-services, number: 11, releases: ["0.9.0","0.10.0"], contents: ["7db3151a17a2fd13b6fb8e4200c09e46","bf53ac7ebd5a36a0490512c975272afd"]}
   - {subject: lesson-manifests, number: 8, releases: ["0.9.0"], contents: ["3971f5d86d05606488901d8b5b5120c4"]}
-  - {subject: lesson-selectors, number: 13, releases: ["0.9.0"], contents: ["383ed12b7fd684b0026363174ca001dc","1163c1c5d82fc57454b70a1036693973"]}
+  - {subject: lesson-selectors, number: 13, releases: ["0.9.0","0.10.0"], contents: ["383ed12b7fd684b0026363174ca001dc","1163c1c5d82fc57454b70a1036693973"]}
   - {subject: lesson-flannel, number: 13, releases: ["0.9.0"], contents: ["33f52b52db8f1699d5855fb20bab49d8","648cd0608fcd1fa01841c3a830ab8b24","712024bd9cbdb1ec3f20d0fc5f55cf73"]}
-  - {subject: lesson-kubelet, number: 9, releases: ["0.9.0"], contents: ["6ad9c14602a318e901204d96f83d01b6"]}
-  - {subject: lesson-monitoring, number: 10, releases: ["0.9.0"], contents: ["e393f8e7bca5e3aca4163b3d7e38394b"]}
+  - {subject: lesson-kubelet, number: 9, releases: ["0.9.0","0.10.0"], contents: ["6ad9c14602a318e901204d96f83d01b6"]}
+  - {subject: lesson-monitoring, number: 10, releases: ["0.9.0","0.10.0"], contents: ["e393f8e7bca5e3aca4163b3d7e38394b"]}
   - {subject: lesson-ingress, number: 10, releases: ["0.9.0"], contents: ["9137b14e504c2daa7a67df43b8f932fb"]}
   - {subject: lesson-docker-and-kubernetes, number: 11, releases: ["0.9.0"], contents: ["11d44df93f07b98aac3399a034df54d1","ed03bb180e82381a2604ca79ea83b1b2"]}
   - {subject: lesson-docker-in-practice, number: 1, releases: ["0.9.0"], contents: ["b31b047c37d8fc709cccc593f53a9576"]}
-  - {subject: lesson-persistent-volumes, number: 1, releases: ["0.9.0"], contents: ["d954ad410aa9159b3194ed8903a94564","68f41d5fb8c9f819de04dc5d902f9da5"]}
-  - {subject: lesson-gateway-api, number: 1, releases: ["0.9.0"], contents: ["06dee693b28b98e1ef61a83f28d1fccc","2c448670099c10c466ef9c7f1b936369","631cb84b763fae87c603e17ebef1434a","bab1a5e9337c143f6b8bfd04d04d7560"]}
-  - {subject: lesson-build-a-cluster, number: 1, releases: ["0.9.0"], contents: ["e4bef24d20d4d0732a0339a6133975fa","21b3d5592df29b60f480fa3b7c673994","95a4854808779169adf6b2143aaeac04"]}
-  - {subject: lesson-exam-technique, number: 1, releases: ["0.9.0"], contents: ["435868af064b253ebf118aab04ec4b05","11e124b6fe68d3b5a232f6f0d1e9c52a"]}
+  - {subject: lesson-persistent-volumes, number: 1, releases: ["0.9.0","0.10.0"], contents: ["d954ad410aa9159b3194ed8903a94564","68f41d5fb8c9f819de04dc5d902f9da5"]}
+  - {subject: lesson-gateway-api, number: 1, releases: ["0.9.0","0.10.0"], contents: ["06dee693b28b98e1ef61a83f28d1fccc","2c448670099c10c466ef9c7f1b936369","631cb84b763fae87c603e17ebef1434a","bab1a5e9337c143f6b8bfd04d04d7560"]}
+  - {subject: lesson-build-a-cluster, number: 1, releases: ["0.9.0","0.10.0"], contents: ["e4bef24d20d4d0732a0339a6133975fa","21b3d5592df29b60f480fa3b7c673994","95a4854808779169adf6b2143aaeac04"]}
+  - {subject: lesson-exam-technique, number: 1, releases: ["0.9.0","0.10.0"], contents: ["435868af064b253ebf118aab04ec4b05","11e124b6fe68d3b5a232f6f0d1e9c52a"]}
   - {subject: exam, number: 13, releases: ["0.9.0"], contents: ["28d0a1b596e4684b72f421946dd0a611"]}
   - {subject: interview, number: 12, releases: ["0.9.0"], contents: ["2d2a9aa7aaf5b002964a3b4624f8e4a1"]}
   - {subject: quiz, number: 14, releases: ["0.9.0"], contents: ["314d992fb765a4ccc9f794f7e37a2138"]}
-  - {subject: lesson-manifests, number: 9, releases: [], contents: ["d5ba47a1834600e8d2a205922af98b05"]}
-  - {subject: lesson-architecture, number: 11, releases: [], contents: ["bb6f6ac3d8b01d9a00dbda3daa2dd380"]}
-  - {subject: lesson-ingress, number: 11, releases: [], contents: ["22c504335f6e4a03b3da2761c9add324"]}
-  - {subject: lesson-images-and-containers, number: 9, releases: [], contents: ["49bc8f8e8abd05cc3b23a042aaebcee4"]}
-  - {subject: lesson-docker-in-practice, number: 2, releases: [], contents: ["fd76a2bfa6536f58a754616e1339c99b","298dbdd93892c2c7418bfe982e080d9d"]}
-  - {subject: lesson-configuration-and-storage, number: 9, releases: [], contents: ["611d02ba3cc7e512d231d8f013a778b4"]}
-  - {subject: lesson-jobs-and-quotas, number: 5, releases: [], contents: ["eeb8c32d0b60db4bf4df4fd8a56dd0a7"]}
-  - {subject: lesson-helm-and-kustomize, number: 7, releases: [], contents: ["83ac53da1d76b5c3ca34e1a4d97cc55a"]}
-  - {subject: lesson-scheduler, number: 9, releases: [], contents: ["3951c17b5d2f341536c81c8554e41bef"]}
-  - {subject: lesson-controller-manager, number: 10, releases: [], contents: ["20e0a50313807f49ac89c45bdafd0e6b"]}
-  - {subject: lesson-etcd, number: 9, releases: [], contents: ["1e125941909b3ba077f68d454db5caf4"]}
-  - {subject: lesson-cluster-maintenance, number: 5, releases: [], contents: ["f610922744cd95704c828ce9916e22d2"]}
-  - {subject: lesson-troubleshooting, number: 10, releases: [], contents: ["a68408320bc0aaf94bf60a630408b780"]}
-  - {subject: exam, number: 14, releases: [], contents: ["b486c642555eda7c8470c5d6b127ec54"]}
-  - {subject: lesson-docker-and-kubernetes, number: 12, releases: [], contents: ["6de3e48a8c1462f96e194dd93f05fc07"]}
-  - {subject: lesson-flannel, number: 14, releases: [], contents: ["fa4f55a8ca7dfeb88ff1f282fdc355de"]}
-  - {subject: lesson-network-by-hand, number: 1, releases: [], contents: ["829c84a00ae7f0dfa29fff326fccc34d"]}
-  - {subject: quiz, number: 16, releases: [], contents: ["e220b57bf18933d7c1ab7f6a1b82e8eb"]}
-  - {subject: interview, number: 14, releases: [], contents: ["36b5a2ab1f5bc3ba6bd251634f318557"]}
+  - {subject: lesson-manifests, number: 9, releases: ["0.10.0"], contents: ["d5ba47a1834600e8d2a205922af98b05"]}
+  - {subject: lesson-architecture, number: 11, releases: ["0.10.0"], contents: ["bb6f6ac3d8b01d9a00dbda3daa2dd380"]}
+  - {subject: lesson-ingress, number: 11, releases: ["0.10.0"], contents: ["22c504335f6e4a03b3da2761c9add324"]}
+  - {subject: lesson-images-and-containers, number: 9, releases: ["0.10.0"], contents: ["49bc8f8e8abd05cc3b23a042aaebcee4"]}
+  - {subject: lesson-docker-in-practice, number: 2, releases: ["0.10.0"], contents: ["fd76a2bfa6536f58a754616e1339c99b","298dbdd93892c2c7418bfe982e080d9d"]}
+  - {subject: lesson-configuration-and-storage, number: 9, releases: ["0.10.0"], contents: ["611d02ba3cc7e512d231d8f013a778b4"]}
+  - {subject: lesson-jobs-and-quotas, number: 5, releases: ["0.10.0"], contents: ["eeb8c32d0b60db4bf4df4fd8a56dd0a7"]}
+  - {subject: lesson-helm-and-kustomize, number: 7, releases: ["0.10.0"], contents: ["83ac53da1d76b5c3ca34e1a4d97cc55a"]}
+  - {subject: lesson-scheduler, number: 9, releases: ["0.10.0"], contents: ["3951c17b5d2f341536c81c8554e41bef"]}
+  - {subject: lesson-controller-manager, number: 10, releases: ["0.10.0"], contents: ["20e0a50313807f49ac89c45bdafd0e6b"]}
+  - {subject: lesson-etcd, number: 9, releases: ["0.10.0"], contents: ["1e125941909b3ba077f68d454db5caf4"]}
+  - {subject: lesson-cluster-maintenance, number: 5, releases: ["0.10.0"], contents: ["f610922744cd95704c828ce9916e22d2"]}
+  - {subject: lesson-troubleshooting, number: 10, releases: ["0.10.0"], contents: ["a68408320bc0aaf94bf60a630408b780"]}
+  - {subject: exam, number: 14, releases: ["0.10.0"], contents: ["b486c642555eda7c8470c5d6b127ec54"]}
+  - {subject: lesson-docker-and-kubernetes, number: 12, releases: ["0.10.0"], contents: ["6de3e48a8c1462f96e194dd93f05fc07"]}
+  - {subject: lesson-flannel, number: 14, releases: ["0.10.0"], contents: ["fa4f55a8ca7dfeb88ff1f282fdc355de"]}
+  - {subject: lesson-network-by-hand, number: 1, releases: ["0.10.0"], contents: ["829c84a00ae7f0dfa29fff326fccc34d"]}
+  - {subject: quiz, number: 16, releases: ["0.10.0"], contents: ["e220b57bf18933d7c1ab7f6a1b82e8eb"]}
+  - {subject: interview, number: 14, releases: ["0.10.0"], contents: ["36b5a2ab1f5bc3ba6bd251634f318557"]}

@@ -32,7 +32,7 @@ CLASSES = releases_with("class")
 
 
 def test_fixtures_are_never_recorded_again():
-    assert VERSIONS[:7] == ["0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"]
+    assert VERSIONS[:8] == ["0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"]
     for row in (RELEASES / "SHA256SUMS").read_text().splitlines():
         expected, name = row.split()
         assert digest(RELEASES / name) == expected, name
@@ -208,7 +208,7 @@ def test_every_released_revision_is_kept():
     assert sorted(names) == sorted(path.name for path in folder.glob("*.json"))
     # The revisions of 0.5.0 and 0.6.0 are listed under 0.7.0. So are lesson-selectors.4 and quiz.8, which no
     # release used, but which transcripts that came with 0.6.0 and 0.7.0 name.
-    counts = {"0.2.0": 3, "0.4.0": 10, "0.7.0": 75, "0.8.0": 27, "0.9.0": 32}
+    counts = {"0.2.0": 3, "0.4.0": 10, "0.7.0": 75, "0.8.0": 27, "0.9.0": 32, "0.10.0": 33}
     assert {version: sum(version in item["releases"] for item in items) for version in counts} == counts
 
 

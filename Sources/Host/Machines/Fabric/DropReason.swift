@@ -44,6 +44,7 @@ package enum DropReason: Sendable, CustomStringConvertible {
   case malformedVXLAN
   case noVXLANDevice(vni: UInt32)
   case ownFrame
+  case circularRoute(remote: IPv4Address)
   case malformedICMP
   case echoIgnored
   case broadcastEcho
@@ -104,6 +105,8 @@ package enum DropReason: Sendable, CustomStringConvertible {
     case .malformedVXLAN: "malformed VXLAN packet"
     case .noVXLANDevice(let vni): "no VXLAN device for VNI \(vni)"
     case .ownFrame: "the inner source MAC is the VXLAN device's own (a loop)"
+    case .circularRoute(let remote):
+      "the route to the tunnel's remote end, \(remote), leads back into the tunnel (a loop)"
     case .malformedICMP: "malformed ICMP message"
     case .echoIgnored: "echo requests are ignored (icmp_echo_ignore_all is 1)"
     case .broadcastEcho: "broadcast echo requests are ignored"

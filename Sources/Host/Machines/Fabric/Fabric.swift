@@ -78,6 +78,8 @@ package struct Fabric: Sendable {
   var outbox = FabricOutput()
   /// The decisions about the current packet since it last crossed an interface.
   var pendingHops: [Hop] = []
+  /// The VXLAN devices that are encapsulating the current packet, in the order that it entered them.
+  var openTunnels: [InterfaceID] = []
 
   package init(seed: UInt64 = 1) {
     self.seed = seed

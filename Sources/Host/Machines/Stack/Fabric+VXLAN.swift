@@ -19,6 +19,13 @@ extension Fabric {
     } else {
       return dropSending(packet, interface, .noFDBEntry(mac: target))
     }
+    // The route to the remote end may lead back into this tunnel, directly or through other
+    // devices (vxlan_xmit_one's ELOOP, and dev_xmit_recursion).
+    guard !openTunnels.contains(interface) else {
+      return dropSending(packet, interface, .circularRoute(remote: remote))
+    }
+    openTunnels.append(interface)
+    defer { openTunnels.removeLast() }
     recordHop(.encapsulated(target, remote: remote))
     count(interface, sent: packet.bytes.count)
     guard case .success(let decision) = lookup(remote, in: here) else {

@@ -79,6 +79,7 @@ static int read_key(wchar_t *key) {
   ce_modes_capture();
   ce_modes_assert();
   for (;;) {
+    if (ce_termination) return 0;
     if (ce_interrupted) {
       ce_interrupted = 0;
       ce_signals_drain();

@@ -7,6 +7,8 @@
 #include "State.h"
 
 volatile sig_atomic_t ce_interrupted, ce_resized, ce_continued;
+volatile sig_atomic_t ce_termination;
+static volatile sig_atomic_t defers_termination;
 int ce_wake_pipe[2] = {-1, -1};
 
 static bool interrupts_installed, session_installed;
@@ -59,6 +61,13 @@ static void stop(int number) {
 // Gives the terminal back, then lets what was in force before (the default, or a backtracer) end
 // the process.
 static void die(int number) {
+  if (defers_termination && (number == SIGHUP || number == SIGTERM)) {
+    int saved = errno;
+    ce_termination = number;
+    wake();
+    errno = saved;
+    return;
+  }
   ce_type_ahead_discard();
   ce_modes_give_back();
   for (int i = 0; i < FATAL; i++)
@@ -132,6 +141,13 @@ void ce_signals_drain(void) {
   while (read(ce_wake_pipe[0], scrap, sizeof scrap) > 0) {
   }
 }
+
+void ce_termination_defer(bool defers) {
+  defers_termination = defers;
+  if (!defers && ce_termination) die(ce_termination);
+}
+
+bool ce_termination_pending(void) { return ce_termination; }
 
 bool ce_interrupt_pending(void) { return ce_interrupted; }
 

@@ -20,7 +20,7 @@ void ce_modes_paste(bool on);
 void ce_modes_lend(bool lent);
 
 // Signals.c
-extern volatile sig_atomic_t ce_interrupted, ce_resized, ce_continued;
+extern volatile sig_atomic_t ce_interrupted, ce_resized, ce_continued, ce_termination;
 extern int ce_wake_pipe[2];
 void ce_signals_install(void);
 void ce_fatal_signals_install(void);

@@ -28,6 +28,8 @@ package final class Recording {
   /// The start and the last input, in Unix seconds.
   package let startDate: Int64
   private(set) var lastDate: Int64
+  /// True if this build has recorded an input that no provisional points follow.
+  private var endsWithInput: Bool = false
 
   /// The paths of the files that have the complete recording.
   package var paths: [String] { files.filter { $0.problem == nil }.map(\.path) }
@@ -71,6 +73,7 @@ package final class Recording {
     diskFiles = RecordedFiles(transcript)
     requests = RequestLog(transcript)
     inputCount = transcript.lines.count
+    endsWithInput = transcript.isFromThisEngine && transcript.claimedItems == nil
     sync()
   }
 
@@ -158,7 +161,21 @@ package final class Recording {
   func finished(_ session: any Session) {
     if stoppedPath == nil { isEmpty = false }
     inputCount += 1
+    endsWithInput = true
     write(recorder.finished(session, at: now))
+    sync()
+  }
+
+  /// True if leaving now would leave an unsubmitted exam without recorded points.
+  package func lacksProvisionalPoints(of session: any Session) -> Bool {
+    endsWithInput && !files.isEmpty && session.mode == .exam && !session.isOver
+  }
+
+  /// Call this between inputs, whenever the learner leaves the session.
+  package func addProvisionalPoints(of session: any Session) {
+    guard lacksProvisionalPoints(of: session) else { return }
+    endsWithInput = false
+    write(recorder.provisional(session.itemsAtTimeLimit, at: now))
     sync()
   }
 

@@ -1,6 +1,7 @@
 import AppSupport
 import Console
 import DiskReading
+import Grades
 import Lessons
 import Messages
 import Platform
@@ -12,15 +13,17 @@ import TranscriptFormat
 /// A saved session, replayed on the installed engine and course so that the learner can continue.
 ///
 /// The transcript is only ever appended to. An `upgrade` record marks where another engine or other
-/// content took over, and whether the lesson had to restart with its results carried over.
+/// content took over, and whether a lesson or a quiz had to restart with its results carried over.
 @MainActor
 package struct Resumption {
   package typealias Turn = (prompt: String, input: String?, spans: [Span])
 
   let attempt: ProgressFiles.Attempt
   package private(set) var session: any Session
-  /// True if the lesson continues in a new cluster, because its inputs no longer replay.
+  /// True if the session continues from its recorded results, because its inputs no longer earn them.
   private(set) var isRestart: Bool = false
+  /// The first input whose exit code has changed since the session was last open.
+  private let changedExit: (divergence: Divergence, item: Int)?
   /// True if Ctrl-C stopped the replay.
   let wasInterrupted: Bool
   /// The last 50 inputs with their output, for a front end that shows the session's history.
@@ -68,18 +71,19 @@ package struct Resumption {
     progress.finish()
     session = replay.session
     deferredFiles = replay.deferredFiles
-    // If the replay does not reproduce the recorded points, a lesson restarts and keeps them.
-    if start.kind == "lesson", wasInterrupted || !session.items.hasSamePoints(as: transcript.items)
-    {
+    let wasReported: Bool = transcript.hasUpgrade && start.provenance == part.start.provenance
+    changedExit = wasReported ? nil : replay.exitDivergence
+    let hasOtherPoints: Bool = !session.items.hasSamePoints(as: transcript.items)
+    if wasInterrupted ? start.kind == "lesson" : hasOtherPoints && start.canRestart {
       start.carried = transcript.items
       guard let restarted = try? factory.session(start, attempt.path, on: current) else {
         return nil
       }
       session = restarted
       isRestart = true
-    } else if wasInterrupted
-      || start.kind == "interview" && !session.items.hasSamePoints(as: transcript.items)
-    {
+      // The replayed turns would show other results than the ones that count.
+      if start.kind == "quiz" { recentTurns = [] }
+    } else if wasInterrupted || start.kind == "interview" && hasOtherPoints {
       return nil
     }
     self.attempt = attempt
@@ -149,9 +153,18 @@ package struct Resumption {
     return (session, recording)
   }
 
-  /// The notice for the learner after a restart; nil if there was none.
+  /// The notice for the learner if the session is not as they left it.
   var note: Text? {
-    guard isRestart else { return nil }
+    switch session.mode {
+    case .lesson: isRestart ? restartNote : nil
+    case .quiz: isRestart ? Self.keptQuizNote : nil
+    case .exam where session.isOver: rescoredExamNote
+    case .exam, .sandbox: changedExitNote
+    case .interview: nil
+    }
+  }
+
+  private var restartNote: Text {
     let reason =
       wasInterrupted
       ? Text("Stopped restoring.", "已停止恢复。")
@@ -159,5 +172,29 @@ package struct Resumption {
     return Text(
       reason.english + " You keep your points and continue in a fresh cluster.",
       reason.chinese + "已得的分数会保留，接下来在新的集群中继续。")
+  }
+
+  private static let keptQuizNote = Text(
+    "This quiz has changed since you started it. You keep the results of the questions that you answered.",
+    "这份测验在你开始之后有更新。已作答题目的成绩会保留。")
+
+  private var rescoredExamNote: Text? {
+    guard !session.items.hasSamePoints(as: attempt.transcript.items) else { return nil }
+    let recorded: String = Points(attempt.transcript.items).text
+    return Text(
+      "kubestep has changed since you submitted this exam, and now scores it differently. Your transcript keeps the \(recorded) that you earned then.",
+      "你交卷之后 kubestep 有更新，现在的评分与当时不同。记录中保留的仍是你当时的得分 \(recorded)。")
+  }
+
+  private var changedExitNote: Text? {
+    guard let (divergence, item) = changedExit else { return nil }
+    let line: String = String(divergence.line.prefix(200)).inOneLine
+    let advice: Text =
+      session.mode == .exam
+      ? Text("Check task \(item + 1) before you submit.", "交卷前请检查第 \(item + 1) 题。")
+      : Text("The sandbox may not be as you left it.", "沙箱可能与你离开时不同。")
+    return Text(
+      "Your input \(divergence.number) now ends with another exit code, because kubestep or the course has changed: \(line)\n\(advice.english)",
+      "由于 kubestep 或课程有更新，你的第 \(divergence.number) 条输入现在的退出码与之前不同：\(line)\n\(advice.chinese)")
   }
 }

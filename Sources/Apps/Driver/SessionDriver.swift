@@ -142,6 +142,7 @@ package final class SessionDriver<Front: FrontEnd> {
 
   /// Ends the recording, and returns the last line's exit code.
   package func end() -> Int32 {
+    recording.addProvisionalPoints(of: session)
     recording.end(status: session.exit)
     if recording.isEmpty { newProgressFile?.remove() }
     UnsavedWork.add(recording)

@@ -30,7 +30,9 @@ extension SessionFactory {
       // A quiz on imported questions has no course. Its start record contains the questions.
       let text = start.setup["questions"]?.string ?? ""
       return try PracticeFiles.reading { () throws(LessonProblem) in
-        try Quiz(Practice(imported: text), asking: chosen, seed: start.seed, on: context)
+        var quiz = try Quiz(Practice(imported: text), asking: chosen, seed: start.seed, on: context)
+        quiz.carry(over: start.carried ?? [])
+        return quiz
       }
     }
     let classroom = try classroom()
@@ -41,6 +43,7 @@ extension SessionFactory {
         var quiz = try Quiz(practice, asking: chosen, seed: start.seed, on: context)
         quiz.course = classroom.course
         quiz.passMark = passMark
+        quiz.carry(over: start.carried ?? [])
         return quiz
       case "exam":
         var exam = try Exam(

@@ -1,5 +1,10 @@
 internal import FoundationEssentials
 internal import Glibc
+internal import Synchronization
+
+private let defersExit = Atomic<Bool>(false)
+/// The signal that arrived while `defersExit` was set; 0 for none.
+private let deferredSignal = Atomic<Int32>(0)
 
 /// The environment, resources and exit of this process.
 package enum CurrentProcess {
@@ -29,8 +34,27 @@ package enum CurrentProcess {
 
   /// Makes SIGINT and SIGTERM end the process even as a container's PID 1, which ignores them by default.
   package static func exitOnSignals() {
-    for number in [SIGINT, SIGTERM] { signal(number) { _exit(128 + $0) } }
+    for number in [SIGINT, SIGTERM] {
+      signal(number) { number in
+        let isFirst: Bool = deferredSignal.exchange(number, ordering: .sequentiallyConsistent) == 0
+        if !isFirst || !defersExit.load(ordering: .sequentiallyConsistent) { _exit(128 + number) }
+      }
+    }
   }
+
+  /// While deferred, the first signal of `exitOnSignals` only sets `signalExitCode`.
+  package static func deferExit(_ isDeferred: Bool) {
+    defersExit.store(isDeferred, ordering: .sequentiallyConsistent)
+  }
+
+  /// The code to exit with because of a deferred signal; nil if none has arrived.
+  package static var signalExitCode: Int32? {
+    let number: Int32 = deferredSignal.load(ordering: .sequentiallyConsistent)
+    return number == 0 ? nil : 128 + number
+  }
+
+  /// Exits without running exit handlers, which other threads could race with.
+  package static func exitAtOnce(_ code: Int32) -> Never { _exit(code) }
 
   package static func exit(_ code: Int32) -> Never { Glibc.exit(code) }
 

@@ -299,6 +299,17 @@ final class WebSession {
     refresh()
   }
 
+  /// Records an exam's points unless a line is running, and unlocks the transcript.
+  func leave() {
+    if current == nil, driver.recording.lacksProvisionalPoints(of: driver.session),
+      driver.recording.problem == nil, driver.recording.reclaim()
+    {
+      driver.recording.addProvisionalPoints(of: driver.session)
+      driver.recording.suspend(status: driver.session.exit)
+    }
+    driver.recording.release()
+  }
+
   // MARK: State
 
   private func readPrompt() {

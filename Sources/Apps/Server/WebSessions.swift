@@ -113,9 +113,11 @@ final class WebSessions {
   }
 
   func close(_ key: SessionKey) {
-    find(key)?.driver.recording.release()
+    find(key)?.leave()
     sessions.removeAll { $0.key == key }
   }
+
+  var hasRunningExam: Bool { sessions.contains { $0.deadline != nil } }
 
   func closeAll() { for session in sessions { close(session.key) } }
 

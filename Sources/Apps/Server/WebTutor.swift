@@ -39,9 +39,19 @@ package final class WebTutor {
     notify = server.notifier
     sessions.restoreExam()
     while true {
-      while let request = queue.take() { respond(to: request) { try result(of: request) } }
+      while let request = queue.take() {
+        respond(to: request) {
+          // An open exam records its points before the server stops.
+          defer { CurrentProcess.deferExit(sessions.hasRunningExam) }
+          return try result(of: request)
+        }
+      }
       sessions.tick()
       desk?.grading.tick()
+      if let code = CurrentProcess.signalExitCode {
+        sessions.closeAll()
+        CurrentProcess.exitAtOnce(code)
+      }
       queue.wait(milliseconds: 1_000)
     }
   }

@@ -197,9 +197,7 @@ extension TerminalDriver {
         editor.searchLabel = Text("search: ", "搜索：")[session.language]
         editor.noMatchLabel = Text("no match: ", "没有匹配：")[session.language]
       }
-      switch frontEnd.nextLine.take().map(LineRead.line)
-        ?? source.readLine(prompt: frontEnd.printer.styled(prompt))
-      {
+      switch frontEnd.nextLine.take().map(LineRead.line) ?? readLine(from: source, prompt) {
       case .line(let text) where editor != nil && text.contains("\n"): enter(lines: text)
       case .line(let line):
         let isCommand: Bool = editor != nil && question == nil
@@ -223,5 +221,19 @@ extension TerminalDriver {
       )
     }
     return end()
+  }
+
+  /// Reads a line. If the terminal closes meanwhile, an exam first records its points.
+  private func readLine(from source: any LineSource, _ prompt: Span) -> LineRead {
+    let read = { source.readLine(prompt: self.frontEnd.printer.styled(prompt)) }
+    guard source is LineEditor, recording.lacksProvisionalPoints(of: session) else { return read() }
+    return Termination.deferred {
+      let result: LineRead = read()
+      // The input can end before SIGHUP arrives.
+      if Termination.isPending || !TerminalProfile.current().isInputTerminal {
+        recording.addProvisionalPoints(of: session)
+      }
+      return result
+    }
   }
 }

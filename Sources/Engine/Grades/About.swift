@@ -18,7 +18,9 @@
 // - An *attempt* is one transcript of a student. It is *hosted* if a class server recorded it.
 // - A *flag* (`GradeFlag`) is a finding such as `late`. Most flags *hold* the grade, which then
 //   stays blank until the teacher decides.
-// - Work is *credited* if its replay verified the score and it was not made with `--solve`.
+// - Work is *credited* if its score is verified and it was not made with `--solve`.
+// - A *dispute* arises when another build recorded a transcript, and its replay does not confirm the
+//   record. The record wins if the class's server wrote it. Otherwise, the teacher decides.
 // - The *learning platform* is Moodle, Canvas or Gradescope.
 // - An input is *invited* if the lesson or the screen suggested it, and *personal* otherwise. Only
 //   personal inputs are evidence of a near copy.

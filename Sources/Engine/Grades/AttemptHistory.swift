@@ -87,32 +87,19 @@ package struct AttemptHistory: Hashable, Sendable {
 extension AttemptHistory {
   var tree: Value {
     let number = { (value: Int) in Value.int(Int64(value)) }
-    let row = { (point: Milestone) -> Value in
-      let changes: Value = point.changes.sorted(by: <).reduce(into: .emptyObject) {
-        $0[$1.key] = number($1.value)
-      }
-      return [number(point.inputs), number(point.score), changes]
-    }
     var tree: Value = [
       "start": .int(clock.start), "lastInput": .int(clock.lastInput), "tasks": number(clock.tasks),
       "finished": .bool(clock.isFinished), "dates": .array(dates.map(Value.int)),
       "extent": number(workDone), "lastScoringInput": number(lastScoringInput),
-      "milestones": .array(milestones.map(row)), "checkpointInput": number(checkpointInput),
+      "milestones": .array(milestones.map(\.tree)), "checkpointInput": number(checkpointInput),
     ]
     tree["minutes"] = clock.minutes.map(number)
-    tree["checkpoint"] = checkpoint.map(row)
+    tree["checkpoint"] = checkpoint?.tree
     return tree
   }
 
   init(_ tree: Value) {
     let number = { (value: Value?) in Int(max(0, value?.int ?? 0)) }
-    let milestone = { (point: Value) -> Milestone in
-      let changes: [(String, Int)] =
-        point.array?.last?.object?.map { ($0.key, number($0.value)) } ?? []
-      return Milestone(
-        inputs: number(point.array?.first), score: number(point.array?.dropFirst().first),
-        changes: Dictionary(changes) { $1 })
-    }
     clock = AttemptClock(
       start: tree["start"]?.int ?? 0, lastInput: tree["lastInput"]?.int ?? 0,
       minutes: tree["minutes"].map(number), tasks: number(tree["tasks"]),
@@ -120,8 +107,26 @@ extension AttemptHistory {
     dates = (tree["dates"]?.array ?? []).compactMap(\.int)
     workDone = number(tree["extent"])
     lastScoringInput = number(tree["lastScoringInput"])
-    milestones = (tree["milestones"]?.array ?? []).map(milestone)
-    checkpoint = tree["checkpoint"].map(milestone)
+    milestones = (tree["milestones"]?.array ?? []).map(Milestone.init)
+    checkpoint = tree["checkpoint"].map(Milestone.init)
     checkpointInput = number(tree["checkpointInput"])
+  }
+}
+
+extension AttemptHistory.Milestone {
+  var tree: Value {
+    let changes: Value = changes.sorted(by: <).reduce(into: .emptyObject) {
+      $0[$1.key] = .int(Int64($1.value))
+    }
+    return [.int(Int64(inputs)), .int(Int64(score)), changes]
+  }
+
+  init(_ tree: Value) {
+    let number = { (value: Value?) in Int(max(0, value?.int ?? 0)) }
+    let changes: [(String, Int)] =
+      tree.array?.last?.object?.map { ($0.key, number($0.value)) } ?? []
+    self.init(
+      inputs: number(tree.array?.first), score: number(tree.array?.dropFirst().first),
+      changes: Dictionary(changes) { $1 })
   }
 }

@@ -8,7 +8,7 @@ import TranscriptFormat
 package struct Grade: Hashable, Sendable {
   /// How far the score can be trusted. Later cases take precedence.
   package enum Status: String, CaseIterable, Sendable {
-    /// The file is intact, and its inputs earn the recorded score.
+    /// The file is intact, and either its inputs earn the recorded score or a class server wrote it.
     case verified
     /// The file is intact, but this engine and course cannot confirm its score.
     case unverified
@@ -80,10 +80,12 @@ package struct Grade: Hashable, Sendable {
   package var help: [Moment] = []
   /// Milliseconds from the start to the last input.
   package var time: Int64 = 0
-  /// The items as the replay scored them.
+  /// The items as the replay scored them, or as a class server recorded them.
   package var items: [ScoredItem] = []
   /// The score that the transcript claims.
   package var recorded: Points?
+  /// Set only if the dispute is all that keeps the score from being verified. Reports omit this.
+  package var dispute: Dispute?
   /// The score at the student's deadline, if the work continued past it.
   package var atDeadline: Points?
   /// The grade that the teacher set instead, in thousandths of a percent.
@@ -139,6 +141,14 @@ package struct Grade: Hashable, Sendable {
 
   package mutating func add(_ code: GradeFlag.Code, _ english: String, _ chinese: String) {
     add(GradeFlag(code, Text(english, chinese)))
+  }
+
+  /// Removes flags, and with them the status that they imply.
+  mutating func removeFlags(_ codes: Set<GradeFlag.Code>) {
+    let kept: [GradeFlag] = flags.filter { !codes.contains($0.code) }
+    flags = []
+    status = .verified
+    for flag in kept { add(flag) }
   }
 
   package mutating func translate(to language: Language) {

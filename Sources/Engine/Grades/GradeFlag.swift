@@ -40,12 +40,13 @@ package struct GradeFlag: Hashable, Sendable {
     case unknownStatus = "unknown-status"
     case datesDiffer = "dates-differ"
     case fullCredit = "full-credit"
+    case replayDiffers = "replay-differs"
 
     /// True if the grade is withheld (*held*) until the teacher decides. Other flags only inform.
     package var needsDecision: Bool {
       switch self {
       case .missing, .unfinished, .truncated, .viewedSolution, .assignmentNotChecked, .attempt,
-        .decision, .fullCredit:
+        .decision, .fullCredit, .replayDiffers:
         false
       default: true
       }

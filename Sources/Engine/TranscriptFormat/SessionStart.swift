@@ -31,6 +31,8 @@ package struct SessionStart: Hashable, Sendable {
   package var minutes: Int? { Self.minutes(in: setup) }
   /// The attempt number from which the seed was derived.
   package var attempt: Int { setup["attempt"]?.int.map { Int(clamping: $0) } ?? 1 }
+  /// True if the session can continue from its recorded results when its inputs no longer earn them.
+  package var canRestart: Bool { ["lesson", "quiz"].contains(kind) }
   /// The rules that the session began with.
   package var rules: Rules {
     ["lesson", "sandbox"].contains(kind)

@@ -3,7 +3,7 @@ import Tree
 
 extension Transcript {
   /// Consecutive inputs that ran in one session. A new part begins when a learner resumes a lesson
-  /// that has changed too much to replay.
+  /// or a quiz that has changed too much to replay.
   package struct Part: Sendable {
     /// The start record, with the engine and content that last replayed or extended this part.
     package var start: SessionStart
@@ -13,6 +13,12 @@ extension Transcript {
 
   /// The scored items at the end of the session, as recorded.
   package var items: [ScoredItem] { parts.last.map(items(in:)) ?? [] }
+
+  /// True for an exam that has inputs, and was left without being submitted.
+  package var isUnsubmittedExam: Bool { start?.kind == "exam" && !lines.isEmpty && !isFinished }
+
+  /// The scored items that the record claims; nil for an unsubmitted exam without provisional points.
+  package var claimedItems: [ScoredItem]? { isUnsubmittedExam ? provisionalItems : items }
 
   /// The scored items at the end of a part, as recorded, in the order in which they first appear.
   package func items(in part: Part) -> [ScoredItem] {

@@ -30,6 +30,8 @@ package struct Transcript: Sendable {
   /// Session output that preceded a question to the tutor. It belongs to the next input's screen.
   package private(set) var pendingScreen: String = ""
   package private(set) var parts: [Part] = []
+  /// The points that an unsubmitted exam had when it was last left; nil once an input follows.
+  package private(set) var provisionalItems: [ScoredItem]?
   /// 1 for release 0.2.0, which had no digest chain.
   package private(set) var format: Int64 = SessionStart.format
   /// True if the session was continued with another engine or other course content.
@@ -138,6 +140,10 @@ package struct Transcript: Sendable {
       questions[questions.count - 1].position = lines.count
       pendingScreen += QuestionRecord.split(screen, at: tree).session
       markResumePoint(endOffset)
+    case "provisional":
+      provisionalItems = (tree["items"]?.array ?? []).compactMap(ScoredItem.init)
+      pendingScreen += screen
+      markResumePoint(endOffset)
     case "end": hasEndRecord = true
     default: reject(tree, lineNumber)
     }
@@ -161,17 +167,18 @@ package struct Transcript: Sendable {
 
   private mutating func append(_ line: Line) {
     lines.append(line)
+    provisionalItems = nil
     guard let last = parts.indices.last else { return }
     parts[last].range = parts[last].range.lowerBound..<lines.count
   }
 
-  /// Applies an upgrade record. A lesson that restarts begins a new part; otherwise the last part
-  /// only gets the new provenance.
+  /// Applies an upgrade record. A lesson or a quiz that restarts begins a new part; otherwise the
+  /// last part only gets the new provenance.
   private mutating func upgrade(to provenance: Provenance, isRestart: Bool) {
     guard var part = parts.last else { return }
     hasUpgrade = true
     part.start.provenance = provenance
-    if isRestart, part.start.kind == "lesson", !part.range.isEmpty {
+    if isRestart, part.start.canRestart, !part.range.isEmpty {
       part.start.carried = items
       part.range = lines.count..<lines.count
     } else {

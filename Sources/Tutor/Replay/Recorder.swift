@@ -196,6 +196,11 @@ package struct Recorder: Sendable {
     return [seal(provenance.added(to: ["what": "upgrade", "restart": .bool(isRestart)]), at: now)]
   }
 
+  /// Records the points that an unsubmitted exam would earn if its time ran out now.
+  package mutating func provisional(_ items: [ScoredItem], at now: Int64) -> [String] {
+    [seal(["what": "provisional", "items": .array(items.map(\.tree))], at: now)]
+  }
+
   package mutating func end(status: Int32, at now: Int64) -> [String] {
     [seal(["what": "end"], at: now), event("x", String(status), at: now)]
   }

@@ -22,6 +22,10 @@ package struct Replay: Sendable {
   package private(set) var resultDivergence: Divergence?
   /// The first input whose result or screen output differs.
   package private(set) var divergence: Divergence?
+  /// The first input whose exit code differs, with the index of its step, question or task.
+  package private(set) var exitDivergence: (divergence: Divergence, item: Int)?
+  /// In an exam, the first command whose output differs. It needs no prose to compare with.
+  package private(set) var commandDivergence: Divergence?
   /// The number of the transcript's inputs that have been replayed, including those of earlier
   /// parts.
   package private(set) var played: Int
@@ -48,6 +52,8 @@ package struct Replay: Sendable {
   private var names = GeneratedNames()
   private var numbers = GeneratedNumbers()
   private var tally = Tally()
+  /// In a quiz from another engine, the IDs of the questions that the recording has closed so far.
+  private var closedQuestions: Set<String>?
 
   /// - Parameters:
   ///   - part: the transcript's last part by default.
@@ -71,6 +77,7 @@ package struct Replay: Sendable {
     isFromThisEngine = transcript.isFromThisEngine
     isHeadless = session.sessionSettings.isHeadless
     translatesNames = !isHeadless && !(isSameContent && transcript.isFromThisEngine)
+    if session.mode == .quiz, !isFromThisEngine { closedQuestions = Set(session.items.closedIDs) }
     spans = self.session.takeSpans()
     screen = spans.map(\.text).joined()
     if translatesNames, let first = lines.first {
@@ -98,6 +105,8 @@ package struct Replay: Sendable {
       session.sessionSettings = surroundings
     }
     let stepIsOpen = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
+    // A quiz that has closed a question early waits for the recording.
+    let isAhead: Bool = closedQuestions.map { session.items.closedIDs.count > $0.count } ?? false
     let viewed = session.viewedSolutions
     let wasFinished = session.isFinished
     let step = session.stepID
@@ -109,9 +118,10 @@ package struct Replay: Sendable {
     session.setElapsedTime(to: record.time)
     spans = []
     // A submitted exam accepts no more input.
-    if stepIsOpen, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
+    if stepIsOpen, !isAhead, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
       guard run(line, isStopped) else { return nil }
     }
+    closeQuestion(with: record)
     let text: String = spans.map(\.text).joined()
     played += 1
     screen = record.isAbandoned ? line.screen : screen + text
@@ -128,10 +138,22 @@ package struct Replay: Sendable {
     if let clusterSeconds {
       let isCommand: Bool = session.examStatus?.clusterSeconds != clusterSeconds
       if isCommand, !record.line.allSatisfy(\.isWhitespace) { lastScoringInput = played }
+      if isCommand, hasScreen, commandDivergence == nil {
+        commandDivergence = Divergence(
+          number: played, line: record.line, recorded: line.splitScreen.output, replayed: text)
+      }
     } else if tally.score != before || session.isFinished != wasFinished {
       lastScoringInput = played
     }
     return text
+  }
+
+  /// Skips a quiz's question if the recorded input closed it and the replayed one did not, so that
+  /// the next inputs reach the questions that they answered.
+  private mutating func closeQuestion(with record: LineRecord) {
+    closedQuestions?.formUnion(record.items.closedIDs)
+    guard let closedQuestions, session.items.closedIDs.count < closedQuestions.count else { return }
+    spans += session.run("skip", readFile: Console.noDisk)
   }
 
   /// Replays the next input, first without checking whether waiting would solve the task. That
@@ -293,14 +315,23 @@ package struct Replay: Sendable {
     if replayed.items.contains(where: { $0.outcome != .open }) { numbers = GeneratedNumbers() }
     // A headless lesson skips the commands that only print a report, so exit codes can differ.
     if !hasScreen { replayed.exit = line.record.exit }
+    if exitDivergence == nil {
+      exitDivergence = Divergence(number: played, exitOf: line.record, replayed: replayed.exit)
+        .map { ($0, session.itemIndex) }
+    }
     if resultDivergence == nil, hasRecordedResults {
       resultDivergence = Divergence(number: played, recorded: line.record, replayed: replayed)
     }
     divergence = divergence ?? resultDivergence
     if divergence == nil, hasScreen {
-      divergence = Divergence(number: played, recorded: line, screen: screen)
+      divergence = Divergence(
+        number: played, line: line.record.line, recorded: line.screen, replayed: screen)
     }
   }
+}
+
+extension [ScoredItem] {
+  fileprivate var closedIDs: [String] { filter { $0.outcome != .open }.map(\.id) }
 }
 
 extension String {

@@ -58,6 +58,10 @@ bool ce_interrupts_installed(void);
 /// True when an interrupt came since the last call; typed-ahead input is dropped with it.
 bool ce_interrupt_take(void);
 bool ce_interrupt_pending(void);
+
+/// While deferred, SIGHUP and SIGTERM only end the editor's input. They take effect when it ends.
+void ce_termination_defer(bool defers);
+bool ce_termination_pending(void);
 /// Waits until `descriptor` can be read: 1, or 0 when an interrupt is pending, or -1.
 int ce_wait_readable(int descriptor);
 

@@ -144,15 +144,16 @@ struct ExamCommand: ParsableCommand {
       return isSameTopic && count == saved.chosen.count
         || practice.chooseTasks(topics: topic, count: count, seed: saved.seed) == saved.chosen
     }
-    guard let driver = try opener.resume(accepts: isRequested)?.driver else {
+    guard let opened = try opener.resume(accepts: isRequested) else {
       return try opener.begin().driver
     }
     say(
       Text(
         "Resuming your exam; the clock was paused. Add --fresh to start a new one.\n",
         "继续尚未交卷的考试，离开期间不计时。加 --fresh 可开始新的考试。\n"), profile, language)
-    driver.greet()
-    return driver
+    if let note = opened.note { say(note, profile, language) }
+    opened.driver.greet()
+    return opened.driver
   }
 
   @MainActor private func say(_ text: Text, _ profile: TerminalProfile, _ language: Language) {

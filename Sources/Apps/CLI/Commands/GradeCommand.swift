@@ -156,7 +156,9 @@ struct GradeCommand: ParsableCommand {
     grades.statuses = PlatformStatuses(
       sheet: sheet, roster: explicitRoster, classRoster: classRoster?.roster)
     let folder = format == .html ? try output.map(ReportFolder.init) : nil
+    let namedClass = NamedClass(assignment: assignment, paths: paths)
     let hosted = HostedWork(
+      in: namedClass,
       assignment: file, includesPractice: file == nil && sheet == nil, course: factory)
     let collector = GradeCollector(into: grades, pool, hosted, sparing: destination)
     collector.assignment = file
@@ -200,7 +202,7 @@ struct GradeCommand: ParsableCommand {
       Output.message(filled.summary)
       throw ExitError(status: filled.exitCode)
     }
-    if let folder { try folder.writeIndex(of: grades, file, course: factory) }
+    if let folder { try folder.writeIndex(of: grades, file, in: namedClass, course: factory) }
     throw ExitError(
       status: try showSummary(grades, factory, play: play) ?? report(grades, to: destination))
   }

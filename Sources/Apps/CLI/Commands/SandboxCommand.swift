@@ -116,13 +116,15 @@ struct SandboxCommand: ParsableCommand {
           "kubestep: --kubernetes has no effect with --resume\n",
           "kubestep：使用 --resume 时，--kubernetes 不起作用\n"))
     }
-    guard let driver = try opener.resume()?.driver else {
+    guard let opened = try opener.resume() else {
       throw ExitError(
         Text(
           "there is no sandbox to resume; only interactive sessions are saved",
           "没有可恢复的沙箱；只有交互式会话才会保存"))
     }
-    guard lines.isEmpty, !json else { return driver }
+    let driver: TerminalDriver = opened.driver
+    if let note = opened.note { CLIMessages.message(note[language] + "\n") }
+    guard lines.isEmpty, !json, opened.note == nil else { return driver }
     let count = driver.session.eventCount
     let text = Text(
       "Your last sandbox, as you left it: \(count) events have happened. undo and back go into its past.\n",

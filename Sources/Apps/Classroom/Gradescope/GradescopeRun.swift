@@ -86,7 +86,10 @@ package struct GradescopeRun {
       jobs: nil, limits: Limits(seconds: nil), lessons: factory.folder, assignment: text,
       options: ["--titles"])
     let collector = GradeCollector(
-      into: gradebook, pool, HostedWork(assignment: file, includesPractice: false, course: factory),
+      into: gradebook, pool,
+      HostedWork(
+        in: NamedClass(assignment: nil, paths: []), assignment: file, includesPractice: false,
+        course: factory),
       sparing: try ReportDestination(path: nil, inputs: []))
     collector.assignment = file
     try collector.collect([root + "/submission"])

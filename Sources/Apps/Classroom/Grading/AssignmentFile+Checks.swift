@@ -24,10 +24,7 @@ extension AssignmentFile {
         .wrongSetup, "recorded for assignment \(start.assignment), not \(id)",
         "这是作业 \(start.assignment) 的记录，而不是 \(id)")
     }
-    // On a class server, the attempt limit has already been enforced.
-    let isAllowed: Bool =
-      start.attempt <= attempts ?? 1
-      || StudentFolder.path(containing: grade.file) != nil
+    let isAllowed: Bool = start.attempt <= attempts ?? 1
     let expectedSeed = seed(for: start.learner, attempt: isAllowed ? start.attempt : 1)
     if start.seed != expectedSeed {
       grade.add(

@@ -24,9 +24,11 @@ final class ClassAssignments {
   }
 
   /// The course that a transcript's assignment names, or else the default course.
-  func factory(of assignment: @autoclosure () -> String, at path: String) -> SessionFactory {
-    guard let state = StudentFolder.path(containing: path),
-      let factory = find(assignment(), near: state)?.factory, factory.folder != course.folder
+  func factory(of assignment: @autoclosure () -> String, near stateFolder: String?)
+    -> SessionFactory
+  {
+    guard let stateFolder,
+      let factory = find(assignment(), near: stateFolder)?.factory, factory.folder != course.folder
     else { return course }
     return factory
   }

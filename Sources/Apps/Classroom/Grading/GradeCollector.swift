@@ -40,8 +40,8 @@ package final class GradeCollector {
     let arguments = Set(paths)
     // Only list a class server's files, because most belong to other assignments or have a cached
     // result.
-    let reader = SubmissionReader(paths: paths) {
-      arguments.contains($0) || StudentFolder.path(containing: $0) == nil
+    let reader = SubmissionReader(paths: paths) { [namedClass = hosted.namedClass] in
+      arguments.contains($0) || namedClass.stateFolder(containing: $0) == nil
     }
     // A student with two sign-ins has two folders, whose attempts are merged into one group.
     var groups: [(files: [AttemptFile], assignment: AssignmentFile?, path: String)] = []
@@ -77,8 +77,9 @@ package final class GradeCollector {
 
   private func add(_ submission: Submission) throws {
     let path: String = submission.path
+    let stateFolder: String? = hosted.namedClass.stateFolder(containing: path)
     let add = { [name = submission.pathInCollection] (result: Grade) in
-      var grade: Grade = result
+      var grade: Grade = stateFolder == nil ? result : result.trustingRecord
       if !self.keepsOutlines { grade.outline = nil }
       try self.gradebook.add([grade], path: name, assignment: self.gradebook.assignment)
       self.report(grade)
@@ -88,7 +89,8 @@ package final class GradeCollector {
       try destination.protect(path)
       let text = String(decoding: bytes, as: UTF8.self)
       try pool.submit(
-        text, file: path, window: assignment?.window(of: SessionStart(heading: text)),
+        text, file: path, stateFolder: stateFolder,
+        window: assignment?.window(of: SessionStart(heading: text)),
         page: folder?.nextReplay(of: bytes), completion: add)
     case .unreadable(let reason):
       try pool.submit(
@@ -128,7 +130,8 @@ package final class GradeCollector {
       } else {
         let text: String = file.text
         try pool.submit(
-          text, file: file.path, window: window, page: folder?.nextReplay(of: Array(text.utf8)),
+          text, file: file.path, stateFolder: file.stateFolder, window: window,
+          page: folder?.nextReplay(of: Array(text.utf8)),
           completion: add)
       }
     }

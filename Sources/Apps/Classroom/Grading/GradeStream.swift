@@ -75,7 +75,7 @@ package struct GradeStream {
       return try pool.submit(unreadable, completion: respond)
     }
     let window: StudentWindow? = assignment?.window(of: SessionStart(heading: transcript))
-    try pool.submit(transcript, file: file, window: window, completion: respond)
+    try pool.submit(transcript, file: file, stateFolder: nil, window: window, completion: respond)
   }
 }
 

@@ -8,8 +8,8 @@ import Tree
 
 /// The child process of `grade` that replays transcripts. Both directions are JSON lines.
 ///
-/// It reads `{"assignment"}` once and then `{"file", "transcript", "due", "attempts"}` for each
-/// job. Before the `{"grade"}` it writes `{"draft"}` and `{"at", "line"}`, so that a crash can be
+/// It reads `{"assignment"}` once and then `{"file", "transcript", "state", "due", "attempts"}`
+/// for each job. Before the `{"grade"}` it writes `{"draft"}` and `{"at", "line"}`, so that a crash can be
 /// attributed to an input.
 ///
 /// A job with a `"page"` also writes the replay page to that path. The worker first reports
@@ -31,9 +31,10 @@ package enum GradeWorker {
       if let text = job["assignment"]?.string {
         grader.assignment = try AssignmentFile(text, path: "", grader.factory)
       } else if let text = job["transcript"]?.string {
+        grader.stateFolder = job["state"]?.string
         if grader.assignment == nil {
           grader.factory = classAssignments.factory(
-            of: SessionStart(heading: text)?.assignment ?? "", at: job["file"]?.string ?? "")
+            of: SessionStart(heading: text)?.assignment ?? "", near: grader.stateFolder)
         }
         grader.due = job["due"]?.int
         grader.attempts = job["attempts"]?.int.map { Int($0) }

@@ -14,7 +14,9 @@ extension Grader {
   ) {
     let profile = InputProfile(transcript, invitations)
     grade.fingerprints = Fingerprints(transcript, profile: profile)
-    guard grade.points.score > 0, !grade.has(.solve) else { return }
+    guard max(grade.points.score, grade.recorded?.score ?? 0) > 0, !grade.has(.solve) else {
+      return
+    }
     if assignment == nil, PublishedSamples.contains(grade.file) { return }
     func flag(_ code: GradeFlag.Code, _ message: Text?) {
       if let message { grade.add(GradeFlag(code, message)) }

@@ -23,6 +23,8 @@ package struct Grader {
   var due: Int64?
   /// How many attempts the student is allowed, under any of their IDs.
   var attempts: Int?
+  /// The student's state folder, if the transcript is in the `NamedClass`.
+  var stateFolder: String?
   var comparesScreens: Bool = false
   /// True if grades need a `StepOutline`.
   package var outlinesSteps: Bool = false
@@ -46,14 +48,19 @@ package struct Grader {
       return Grade(file, status: .unreadable, problem: error.message[CLIMessages.language])
     }
     guard let start = transcript.start else { return Grade(file, status: .unreadable) }
-    factory.stateFolder = StudentFolder.path(containing: file) ?? Disk.stateFolder
+    factory.stateFolder = stateFolder ?? Disk.stateFolder
     var grade = describe(transcript, start, file: file)
-    assignment?.check(start, attempts: attempts, factory, &grade)
+    // A class server has enforced the limit on attempts itself.
+    assignment?.check(start, attempts: stateFolder == nil ? attempts : .max, factory, &grade)
     if assignment == nil, !start.assignment.isEmpty {
       grade.add(
         .assignmentNotChecked,
         "add --assignment to apply the setup, pass mark and deadline of \(start.assignment)",
         "加上 --assignment 才会检查作业 \(start.assignment) 的内容、及格线和截止时间")
+    }
+    // The dispute stands unless the replay runs and confirms the record.
+    if !transcript.isFromThisEngine, grade.changedAt == nil, !grade.has(.unverified) {
+      grade.dispute = Dispute(record: recordedResult(of: transcript))
     }
     willReplay(grade)
     do {
@@ -94,7 +101,8 @@ package struct Grader {
     grade.passMark = passMark ?? assignment?.passMark ?? .standard(for: start.kind)
     grade.fingerprints = Fingerprints(transcript)
     grade.recorded =
-      transcript.format == 1 ? Format1.recordedScore(in: transcript) : Points(transcript.items)
+      transcript.format == 1
+      ? Format1.recordedScore(in: transcript) : transcript.claimedItems.map(Points.init)
     if let line = transcript.changedAt {
       grade.add(
         .modified, "changed after it was recorded, at line \(line)", "记录生成后被修改过，位于文件第 \(line) 行")
@@ -113,6 +121,14 @@ package struct Grader {
       grade.add(.truncated, "breaks off without an end record", "记录中途中断，没有结束标记")
     }
     return grade
+  }
+
+  private func recordedResult(of transcript: Transcript) -> RecordedResult? {
+    guard let start = transcript.parts.last?.start else { return nil }
+    var result = RecordedResult(transcript, untouched: factory.untouchedItems(of: start))
+    let items: [ScoredItem] = result?.items ?? []
+    result?.items = Mistakes(transcript, lessons: factory.lessons(of: transcript)).recounting(items)
+    return result
   }
 
   /// Replays every part, and returns the number of the last input that affected the result.
@@ -179,68 +195,47 @@ package struct Grader {
     }
     if grade.changedAt == nil { verify(transcript, unconfirmed ?? last, &grade) }
     reviewInputs(transcript, last.replay.session, invitations, &grade)
-    review(transcript, last, &grade)
+    grade.flagUnearnedItems(stoppedAt: last.replay.session.stepID)
     return lastScoring
   }
 
   /// Decides what a difference between an intact recording and its replay means.
   private func verify(_ transcript: Transcript, _ result: Reproduction, _ grade: inout Grade) {
-    let recorded = grade.recorded?.text ?? "?"
-    let replayed = grade.points.text
-    let scores = Text(
-      "recorded \(recorded), replayed \(replayed)", "记录得分 \(recorded)，重放得分 \(replayed)")
     let isDeterministic =
       transcript.isFromThisEngine && result.edition.revision == nil
       && result.edition.digest == grade.content
-    if isDeterministic, let input = result.replay.resultDivergence?.number {
+    guard !result.isConfirmed || isDeterministic && result.replay.resultDivergence != nil else {
+      return grade.dispute = nil
+    }
+    let recorded =
+      grade.recorded.map { Text("recorded \($0.text)", "记录得分 \($0.text)") }
+      ?? Text("no recorded score", "没有记录得分")
+    let replayed = grade.points.text
+    let scores = Text(
+      "\(recorded.english), replayed \(replayed)", "\(recorded.chinese)，重放得分 \(replayed)")
+    // If no input is known to differ, the total after the last one does.
+    let divergence: Divergence =
+      result.divergence
+      ?? Divergence(
+        number: transcript.lines.count, line: transcript.lines.last?.record.line ?? "",
+        expected: grade.recorded?.text ?? "", found: replayed)
+    grade.divergence = divergence
+    let input: Int = divergence.number
+    if isDeterministic {
       grade.add(
         .modified,
         "\(scores.english): input \(input) does not give its recorded result on the same engine and content",
         "\(scores.chinese)：在相同的引擎和课程上，第 \(input) 条输入得不到记录中的结果")
-    } else if !result.isConfirmed, result.edition.isExact {
+    } else if result.edition.isExact {
       grade.add(
         .unverified,
-        "\(scores.english): this build cannot reproduce the result of kubestep \(grade.engine)",
-        "\(scores.chinese)：当前程序无法重现 kubestep \(grade.engine) 的结果")
-    } else if !result.isConfirmed {
+        "\(scores.english): this build cannot reproduce the result of kubestep \(grade.engine), starting at input \(input)",
+        "\(scores.chinese)：从第 \(input) 条输入起，当前程序无法重现 kubestep \(grade.engine) 的结果")
+    } else {
       grade.add(
         .unverified,
         "\(scores.english): the course does not have the revision that was used (see kubestep archive --help)",
         "\(scores.chinese)：课程中没有作答时所用的版本（见 kubestep archive --help）")
-    } else if transcript.start?.rules.scoresPredictions == true, grade.hasPassed == true {
-      // Otherwise, claiming release 0.2.0 would be a way to pass without doing the tasks.
-      let current = Points(result.replay.session.items)
-      guard !grade.passMark.isReached(by: current.score, of: current.maximum) else { return }
-      grade.add(
-        .unverified,
-        "\(scores.english), but only \(current.text) without the points that 0.2.0 gave for predictions",
-        "\(scores.chinese)，但除去 0.2.0 给预测题的分数后只有 \(current.text)")
-    }
-  }
-
-  /// Adds the informational remarks, which do not change the grade's status.
-  private func review(_ transcript: Transcript, _ result: Reproduction, _ grade: inout Grade) {
-    let earlier = grade.items.filter { $0.outcome == .earlier && $0.maximum > 0 }.map(\.id)
-    if !earlier.isEmpty {
-      let steps = earlier.joined(separator: ", ")
-      grade.add(
-        .earlierSteps, "no points for \(steps): done in a session that is not in this file",
-        "\(steps) 不计分：这些步骤不是在本记录中完成的")
-    }
-    for item in grade.items where item.outcome == .unchecked && item.maximum > 0 {
-      grade.add(
-        .notChecked,
-        "\(item.id) could not be checked, because this is not simulated: \(item.reason ?? "?")",
-        "\(item.id) 无法检查，因为用到了未模拟的功能：\(item.reason ?? "?")")
-    }
-    if grade.lines == 0 {
-      grade.add(.unfinished, "nothing was typed", "没有任何输入")
-    } else if result.isUnsubmitted {
-      grade.add(
-        .unfinished, "not submitted, so graded as at its time limit", "没有交卷，已按到达时限时的状态评分")
-    } else if !grade.isCompleted {
-      let item = result.replay.session.stepID ?? grade.items.first { $0.outcome == .open }?.id ?? ""
-      grade.add(.unfinished, "not finished: stopped at \(item)", "未完成：停在 \(item)")
     }
   }
 }

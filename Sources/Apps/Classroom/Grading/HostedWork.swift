@@ -4,7 +4,7 @@ import Driver
 import Scoring
 import TranscriptFormat
 
-/// Groups the transcripts in students' state folders into attempts at the same work.
+/// Groups the transcripts in the state folders of a class's students into attempts at the same work.
 package struct HostedWork {
   /// How grading treats one file.
   enum Verdict {
@@ -22,20 +22,26 @@ package struct HostedWork {
 
   /// The learner IDs of the folders seen so far.
   private(set) var learners: Set<String> = []
+  let namedClass: NamedClass
   private let assignment: AssignmentFile?
   private let includesPractice: Bool
   private let classAssignments: ClassAssignments
   /// The verdicts of one state folder at a time, because a folder's files are read consecutively.
   private var verdicts: (state: String, byPath: [String: Verdict]) = ("", [:])
 
-  package init(assignment: AssignmentFile?, includesPractice: Bool, course: SessionFactory) {
+  package init(
+    in namedClass: NamedClass, assignment: AssignmentFile?, includesPractice: Bool,
+    course: SessionFactory
+  ) {
+    self.namedClass = namedClass
     self.assignment = assignment
     self.includesPractice = includesPractice
     classAssignments = ClassAssignments(course: course)
   }
 
   mutating func verdict(on path: String) -> Verdict {
-    guard let path = Disk.realPath(path), let state = StudentFolder.path(containing: path) else {
+    guard let path = Disk.realPath(path), let state = namedClass.stateFolder(containing: path)
+    else {
       return .unrelated
     }
     if verdicts.state != state {

@@ -11,7 +11,8 @@ import Web
 extension ReportFolder {
   /// Writes the class report, and the pages of the lessons to reteach.
   package func writeIndex(
-    of gradebook: Gradebook, _ assignment: AssignmentFile?, course: SessionFactory
+    of gradebook: Gradebook, _ assignment: AssignmentFile?, in namedClass: NamedClass,
+    course: SessionFactory
   )
     throws
   {
@@ -24,8 +25,8 @@ extension ReportFolder {
       report.add(grade)
       if let page = grade.page { keep(page) }
       guard grade.isCounted else { return }
-      let factory: SessionFactory =
-        assignment == nil ? classAssignments.factory(of: grade.assignment, at: grade.file) : course
+      let state: String? = assignment == nil ? namedClass.stateFolder(containing: grade.file) : nil
+      let factory: SessionFactory = classAssignments.factory(of: grade.assignment, near: state)
       factories[factory.folder] = factory
       table.add(record.work.attempts, course: factory.folder)
     }

@@ -14,12 +14,13 @@ import TranscriptFormat
 package struct Reproduction {
   package let edition: Edition
   let replay: Replay
-  /// The replayed results, scored by the rules of the release that recorded the inputs.
   let items: [ScoredItem]
   /// Scored steps that the edition has and the recorded lesson did not.
   let addedSteps: [String]
   /// True if the replay confirms the recorded score.
   let isConfirmed: Bool
+  /// The first input whose result differs or, failing that, the first exam command whose output does.
+  let divergence: Divergence?
   /// The lines that the course leads every student to type, which are no evidence of copying.
   private(set) var invitations = Invitations()
   /// The items that each input changed.
@@ -44,11 +45,7 @@ package struct Reproduction {
     comparesScreens: Bool = false, due: Int64? = nil,
     willPlay: (Int, String) -> Void = { _, _ in }
   ) throws -> Reproduction {
-    // An unsubmitted exam has no recorded score, so a headless replay could not detect that the
-    // names that another release generated need translating.
-    let needsScreens: Bool =
-      part.start.kind == "exam" && !transcript.isFromThisEngine
-      && transcript.lines.last?.record.isComplete != true
+    let needsScreens: Bool = transcript.isCheckedByScreens
     var best: Reproduction?
     var failure: (any Error)?
     for edition in try factory.candidates(for: part.start) {
@@ -106,10 +103,7 @@ package struct Reproduction {
         line, at: index, from: before, to: replay.session,
         isListed: InputProfile.isListed(transcript.lines[index].record, in: invitations))
       guard !replay.changedItems.isEmpty, !isExam || replay.session.isOver else { continue }
-      var items: [ScoredItem] = replay.session.items
-      if part.start.rules.scoresPredictions, let lesson = edition.lesson {
-        items = Format1.rescored(items, in: lesson)
-      }
+      let items: [ScoredItem] = replay.session.items
       let previous: Int = milestones.last?.score ?? 0
       if Points(items).score != previous {
         milestones.append(AttemptHistory.Milestone(inputs: index + 1, items, since: &scores))
@@ -118,11 +112,14 @@ package struct Reproduction {
     self.edition = edition
     self.replay = replay
     let session = replay.session
-    if part.start.rules.scoresPredictions, let lesson = edition.lesson {
-      items = Format1.rescored(session.items, in: lesson)
+    if transcript.format == 1 {
+      items = session.items
       addedSteps = []
-      let recorded = Format1.recordedScore(in: transcript)
-      isConfirmed = recorded == nil || recorded == Points(items) && session.isFinished
+      divergence = replay.exitDivergence?.divergence
+      // 0.2.0 also gave points for predictions, so only the shares are comparable.
+      let recorded: Points? = Format1.recordedScore(in: transcript)
+      isConfirmed =
+        recorded == nil || recorded?.percent == Points(items).percent && session.isFinished
       return
     }
     let route = edition.route(transcript, part)
@@ -131,11 +128,28 @@ package struct Reproduction {
     self.items = isExam && !part.range.isEmpty ? session.itemsAtTimeLimit : items
     addedSteps = added.filter { $0.maximum > 0 }.map(\.id)
     let wasFinished = transcript.lines[part.range].last?.record.isFinished ?? false
-    isConfirmed =
-      part.range.isEmpty
-      || addedSteps.isEmpty && items.hasSamePoints(as: transcript.items(in: part))
-        && (session.isFinished || !wasFinished)
+    let hasRecordedPoints: Bool =
+      addedSteps.isEmpty && items.hasSamePoints(as: transcript.items(in: part))
+      && (session.isFinished || !wasFinished)
+    guard transcript.isCheckedByScreens else {
+      let hasProvisionalPoints: Bool =
+        transcript.provisionalItems.map(self.items.hasSamePoints) ?? true
+      divergence = replay.resultDivergence ?? replay.commandDivergence
+      isConfirmed = part.range.isEmpty || hasRecordedPoints && hasProvisionalPoints
+      return
+    }
+    // An archived revision has no prose to compare with.
+    divergence =
+      edition.revision == nil
+      ? replay.divergence : replay.resultDivergence ?? replay.commandDivergence
+    isConfirmed = hasRecordedPoints && !isHeadless && divergence == nil
   }
+}
+
+extension Transcript {
+  /// True for an exam from another build that records no points, so that only its screens can show
+  /// that the replay differs.
+  fileprivate var isCheckedByScreens: Bool { claimedItems == nil && !isFromThisEngine }
 }
 
 extension ScoredSession {

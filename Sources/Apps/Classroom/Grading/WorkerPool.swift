@@ -29,9 +29,12 @@ package final class WorkerPool {
 
   /// Starts grading a transcript, as soon as a worker is free.
   ///
-  /// - Parameter page: the path at which the worker writes the replay page.
+  /// - Parameters:
+  ///   - stateFolder: the student's folder on the class's server; nil for a handed-in file.
+  ///   - page: the path at which the worker writes the replay page.
   func submit(
-    _ transcript: String, file: String, window: StudentWindow?, page: String? = nil,
+    _ transcript: String, file: String, stateFolder: String?, window: StudentWindow?,
+    page: String? = nil,
     completion: @escaping Completion
   ) throws {
     while pending.count >= Self.window || workers.count(where: { $0.job != nil }) >= size {
@@ -39,7 +42,7 @@ package final class WorkerPool {
     }
     if !workers.contains(where: { $0.job == nil }) { workers.append(try makeWorker()) }
     workers.first { $0.job == nil }?.assign(
-      transcript, file: file, window: window, page: page, job: submitted)
+      transcript, file: file, stateFolder: stateFolder, window: window, page: page, job: submitted)
     pending[submitted] = (nil, completion)
     submitted += 1
   }

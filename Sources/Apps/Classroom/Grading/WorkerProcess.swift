@@ -26,8 +26,12 @@ final class WorkerProcess {
     if let assignment { process.send((["assignment": .string(assignment)] as Value).json()) }
   }
 
-  func assign(_ transcript: String, file: String, window: StudentWindow?, page: String?, job: Int) {
+  func assign(
+    _ transcript: String, file: String, stateFolder: String?, window: StudentWindow?, page: String?,
+    job: Int
+  ) {
     var request: Value = ["file": .string(file), "transcript": .string(transcript)]
+    request["state"] = stateFolder.map(Value.string)
     request["due"] = window?.schedule.deadline.map { .int($0.unixSeconds) }
     request["attempts"] = window?.attempts.map { .int(Int64($0)) }
     if let page { request["page"] = .string(page) }

@@ -1,7 +1,5 @@
-import DiskReading
 import Driver
 import Grades
-import LessonContent
 import Scoring
 import TranscriptFormat
 
@@ -24,15 +22,9 @@ extension Grade {
     lines = transcript.lines.count
     history = AttemptHistory(transcript)
     isCompleted = transcript.isFinished
-    // An exam records no score before it is submitted.
+    // An exam's provisional points would tell the student which tasks are solved.
     guard isCompleted || !history.isExam else { return }
-    items = transcript.items
-    guard !isCompleted else { return }
-    // A transcript lists only the items that the learner has reached, so add a placeholder for the
-    // remaining points. Scores are in thousandths of a point.
-    let possible: Int? =
-      kind == "lesson" ? try? factory.classroom().lesson(lesson).possible : start.chosen.count
-    items.append(
-      ScoredItem(id: "", kind: "task", maximum: max(0, (possible ?? 0) * 1_000 - points.maximum)))
+    let untouched: [ScoredItem] = isCompleted ? [] : factory.untouchedItems(of: start)
+    items = RecordedResult(transcript, untouched: untouched)?.items ?? transcript.items
   }
 }

@@ -117,7 +117,7 @@ package final class ReplayCache {
     }
     let text: String = file.text
     let path: String = entry(SHA256.hex(of: text), context)
-    try pool.submit(text, file: file.path, window: window) { grade in
+    try pool.submit(text, file: file.path, stateFolder: file.stateFolder, window: window) { grade in
       var tree: Value = grade.workerTree
       // The outline is more than half of an entry, and a grade does not need it.
       let outline: Value = tree["outline"] ?? .null

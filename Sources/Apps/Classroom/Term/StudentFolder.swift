@@ -10,6 +10,7 @@ import Tree
 /// One transcript in a student's state folder.
 package struct AttemptFile {
   package let path: String
+  let stateFolder: String
   package let stamp: String
   let size: Int
   /// The attempt's number, from its file name.
@@ -47,8 +48,9 @@ package struct AttemptFile {
   }
 
   /// Adds the attempt's number, whether it is superseded, and the pass mark to a replay's result.
+  /// The server wrote this file, so its record wins a dispute.
   package func annotate(_ result: Grade, mark: PassMark?) -> Grade {
-    var grade: Grade = result
+    var grade: Grade = result.trustingRecord
     grade.attemptNumber = number
     grade.isSuperseded = isSuperseded
     grade.passMark = mark ?? grade.passMark
@@ -77,7 +79,7 @@ package struct StudentFolder {
       let name: [Substring] = path.dropFirst(Disk.folder(of: path).count).split(separator: ".")
       let heading: Transcript? = Self.heading(at: path)
       return AttemptFile(
-        path: path, stamp: status.stamp, size: status.size,
+        path: path, stateFolder: state, stamp: status.stamp, size: status.size,
         number: name.dropFirst().first.flatMap { Int($0) } ?? 1, start: heading?.start,
         date: heading?.startDate ?? 0)
     }

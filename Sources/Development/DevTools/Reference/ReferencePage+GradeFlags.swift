@@ -57,8 +57,16 @@ extension GradeFlag.Code {
         meaning: localized(
           "The file is intact, but the replay cannot reproduce its score.", "文件完好，但重放无法得到记录中的分数。"),
         action: localized(
-          "If you changed the lesson, archive the revision that the student used. Otherwise, set a percentage.",
-          "如果你修改过课程，请归档学生所用的版本；否则请指定百分比。"))
+          "If you changed the lesson, archive the revision that the student used. Otherwise, paste the line for the recorded or the replayed score.",
+          "如果你修改过课程，请归档学生所用的版本；否则请粘贴记录得分或重放得分对应的那一行。"))
+    case .replayDiffers:
+      FlagEntry(
+        meaning: localized(
+          "Your class server recorded the work with another build of kubestep, and this build replays it differently.",
+          "作答由你的班级服务器用另一个版本的 kubestep 记录，当前版本的重放结果与之不同。"),
+        action: localized(
+          "Nothing. The recorded score counts. An unsubmitted exam that has none gets the replayed score.",
+          "无需处理，按记录得分计分。未交卷且没有记录得分的考试按重放得分计分。"))
     case .solve:
       FlagEntry(
         meaning: localized(

@@ -103,7 +103,7 @@ extension Grade {
           "recorded by kubestep \(engine), replayed by \(Engine.version)",
           "由 kubestep \(engine) 记录，由 \(Engine.version) 重放"))
     }
-    if screen == .different, status == .verified {
+    if screen == .different, status == .verified, !has(.replayDiffers) {
       notes.append(
         Text(
           "the wording or output has changed since; this does not affect the grade",
@@ -137,7 +137,7 @@ extension Grade {
     if isDetailed, !started.isEmpty {
       notes.append(Text("from \(started) to \(finished)", "从 \(started) 到 \(finished)"))
     }
-    if let divergence, isDetailed || status != .verified {
+    if let divergence, isDetailed || status != .verified || has(.replayDiffers) {
       notes += [
         Text(
           "first difference at input \(divergence.number): \(divergence.line)",

@@ -71,11 +71,12 @@ extension Grade {
   }
 
   /// The JSON that a worker process sends to its parent: `tree`, plus the input profile, the
-  /// history and both languages of each flag.
+  /// history, the dispute and both languages of each flag.
   package var workerTree: Value {
     var tree: Value = tree
     tree["inputs"] = inputs.tree
     tree["history"] = history.tree
+    tree["dispute"] = dispute?.tree
     tree["remarks"] = .array(
       flags.map {
         [
@@ -107,6 +108,7 @@ extension Grade {
     decidedPercent = points("decidedPercent")
     summary = tree["grade"].flatMap(GradeSummary.init)
     history = AttemptHistory(tree["history"] ?? .null)
+    dispute = tree["dispute"].map(Dispute.init)
     changedAt = number(tree["changedAt"])
     passMark = PassMark(percent: number(tree["passMark"]) ?? 0)
     items = (tree["steps"]?.array ?? []).compactMap(ScoredItem.init)

@@ -78,8 +78,6 @@ package struct Step: Sendable {
   package let id: String
   package let kind: Kind
   package let points: Int
-  /// What a correct prediction earns in transcripts of release 0.2.0.
-  package let legacyPredictionPoints: Int
   /// The step's preconditions; if they do not hold, the world is repaired first.
   package let needs: [Check]
   /// The text's claims about the world at the start of the step.

@@ -17,7 +17,6 @@ extension Step {
     line = entry.line
     isStandIn = false
     let statedPoints = try entry["points"]?.integer(in: 0...20)
-    legacyPredictionPoints = statedPoints ?? 1
     needs = try Check.list(entry["needs"])
     claims = try Check.list(entry["claims"])
     proves = try Check.list(entry["proves"])
@@ -81,7 +80,6 @@ extension Step {
     kind = .text
     content = .text
     points = 0
-    legacyPredictionPoints = 0
     needs = []
     claims = []
     proves = []

@@ -24,7 +24,7 @@ PYTEST = $(SIGNALS) $(VENV)/pytest
 MARKS_fast := and not slow
 MARKS_slow := and slow
 PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=50 $(if $(FULL),,-m 'not full $(MARKS_$(SPEED))')
-SLOW_SWIFT_TESTS := theWorldRecovers|aSimulatedTermWrongsNobody|anyLineEnds|tenSittingsHaveTheSameMix|everyPaceLeadsToTheSamePast|theFrozenReaderKeepsItsReadings
+SLOW_SWIFT_TESTS := theWorldRecovers|aSimulatedTermWrongsNobody|anyLineEnds|tenSittingsHaveTheSameMix|everyPaceLeadsToTheSamePast
 SWIFT_FILTER_fast := --skip '$(SLOW_SWIFT_TESTS)'
 SWIFT_FILTER_slow := --filter '$(SLOW_SWIFT_TESTS)'
 
@@ -76,7 +76,7 @@ publish: dist
 	@version=$$($(BINARY) --version | awk '{print $$NF}') && [ "$$TAG" = "$$version" ] \
 	  || { echo "TAG must be the program's version, $$version" >&2; exit 2; }
 	@scripts/needs gh
-	@gh release create "$$TAG" dist/* --verify-tag --title "kubestep $$TAG" --notes "See docs/reference/compatibility.md for upgrade notes."
+	@gh release create "$$TAG" dist/* --verify-tag --title "kubestep $$TAG" --notes "See CHANGELOG.md for what is new and how to upgrade."
 
 # Gives each file the time of its last commit. In a new checkout, SwiftPM would otherwise ignore a restored .build folder.
 restore-times:

@@ -1,7 +1,6 @@
 # Quiz questions on networks that are built by hand.
 format: 1
 lesson: network-by-hand
-onRequest: true
 
 worlds:
   # The namespace app has a veth pair to node1, and no default route.

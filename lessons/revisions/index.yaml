@@ -167,3 +167,4 @@ revisions:
   - {subject: lesson-network-by-hand, number: 1, releases: ["0.10.0"], contents: ["829c84a00ae7f0dfa29fff326fccc34d"]}
   - {subject: quiz, number: 16, releases: ["0.10.0"], contents: ["e220b57bf18933d7c1ab7f6a1b82e8eb"]}
   - {subject: interview, number: 14, releases: ["0.10.0"], contents: ["36b5a2ab1f5bc3ba6bd251634f318557"]}
+  - {subject: quiz, number: 17, releases: [], contents: ["6dd30fc158d860daa3d2b97367f7d940"]}

@@ -16,7 +16,6 @@ extension SessionFactory {
     chosen: [String], isPaced: Bool, minutes: Int? = nil, curriculum: Curriculum? = nil
   ) -> Value {
     var setup: Value = ["chosen": .array(chosen.map(Value.string)), "paced": .bool(isPaced)]
-    Rules.current.mark(setup: &setup)
     if let curriculum { setup["curriculum"] = .string(curriculum.id) }
     if let minutes { setup["minutes"] = .int(Int64(minutes)) }
     return setup
@@ -24,8 +23,7 @@ extension SessionFactory {
 
   func practice(_ start: SessionStart, on edition: Edition) throws -> any Session {
     let chosen = start.chosen
-    var context = PracticeContext(start.settings, isPaced: start.setup["paced"]?.bool ?? true)
-    context.rules = start.rules
+    let context = PracticeContext(start.settings, isPaced: start.setup["paced"]?.bool ?? true)
     guard let practice = edition.practice else {
       // A quiz on imported questions has no course. Its start record contains the questions.
       let text = start.setup["questions"]?.string ?? ""

@@ -143,10 +143,7 @@ package final class SessionFactory {
   private func sandbox(_ start: SessionStart, _ path: String) throws -> any Session {
     let world: LessonStart = try Self.world(of: start, path)
     LargeHeap.prepare(forNodes: world.setup.nodes.count)
-    let (console, problems) = world.sandbox(
-      start.settings, isManual: start.setup["manual"] == true)
-    guard let problem = problems.first else { return console }
-    throw ExitError(Text("invalid world: \(problem)", "环境定义有误：\(problem)"), status: 3)
+    return world.sandbox(start.settings, isManual: start.setup["manual"] == true)
   }
 
   package static func world(of start: SessionStart, _ path: String) throws -> LessonStart {

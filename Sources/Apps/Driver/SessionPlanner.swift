@@ -98,11 +98,7 @@ package struct SessionPlanner {
     // The tasks now depend on the history as well as the seed, so record the requested topics.
     setup["topics"] = .array(topics.map(Value.string))
     setup["repeated"] = .array(chosen.filter(history.contains).map(Value.string))
-    // A script that names its tasks relies on the values of the default seed.
-    let isScripted: Bool = !isPaced && chosen.allSatisfy(topics.contains)
-    return start(
-      "exam", setup,
-      seed: isScripted ? seed : history.seed(varying: chosen, of: practice, from: seed))
+    return start("exam", setup, seed: history.seed(varying: chosen, of: practice, from: seed))
   }
 
   package nonisolated static func unknownExamTopic(_ topics: [String], _ practice: Practice)

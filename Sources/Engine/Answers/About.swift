@@ -9,13 +9,6 @@
 // - `Words` tokenizes text, and loads the word lists in `Data`.
 // - `Plain` reads letters, numbers, words and exact quotations, with fillers around them.
 // - This folder matches known wordings (`Gist`, `WordingMatch`) and ranks offers (`ChoiceRanking`).
-// - `Frozen` is the reader of release 0.7.0 and earlier, which must not change.
 //
 // `GuidedSession.reply(toAnswer:)` interprets a line before the session receives it. The transcript
 // records the interpreted answer, so a replay does not need to interpret the words again.
-//
-// Transcripts from release 0.7.0 and earlier have no recorded interpretations, so a replay reads
-// their typed lines with the frozen reader. That reader also uses the code in `Plain` and `Words`,
-// so a change there can affect old grades. A replay cannot use the `answer` field of those
-// transcripts instead: format 1 and unscored predictions store only the typed line, and for a
-// scored item, trusting the field would hide an edit to the line.

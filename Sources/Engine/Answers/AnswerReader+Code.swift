@@ -19,7 +19,7 @@ extension AnswerReader {
 
   /// False if the line has a choice's flag only in another case, such as `-P` for `-p`.
   func keepsCase(of letter: String, in line: String) -> Bool {
-    guard codeLetters.contains(letter), !isFrozen, let index = letters.firstIndex(of: letter) else {
+    guard codeLetters.contains(letter), let index = letters.firstIndex(of: letter) else {
       return true
     }
     return wordings[index].split(separator: " ").allSatisfy {

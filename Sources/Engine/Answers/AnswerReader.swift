@@ -1,5 +1,3 @@
-import Scoring
-
 /// Interprets typed answers to one question of a lesson, a quiz or an interview.
 ///
 /// `read` accepts a line as an answer only if every meaningful word is accounted for. For any other
@@ -7,7 +5,7 @@ import Scoring
 /// correct.
 ///
 /// The extensions in `Plain` read letters, numbers and words. Those beside this file read the
-/// learner's own words, and those in `Frozen` do so for old transcripts.
+/// learner's own words.
 package struct AnswerReader: Sendable {
   package enum Reading: Hashable, Sendable {
     /// A certain answer, normalized for comparison.
@@ -80,12 +78,8 @@ package struct AnswerReader: Sendable {
   package var subject: Subject?
   /// The question's entries in `phrases.yaml`.
   package var listed: [ListedPhrases] = []
-  package var rules: Rules = .current
   /// Returns kubectl's subcommands, which distinguish `k get pods` from a sentence.
   package var kubectlVerbs: @Sendable () -> [String] = { [] }
-
-  /// True if the rules require the frozen reader of release 0.7.0 and earlier.
-  package var isFrozen: Bool { !rules.scoresOnlyCertainAnswers }
 
   /// A line with more tokens than this is not searched for an answer.
   static let maximumTokens: Int = 120
@@ -134,7 +128,7 @@ package struct AnswerReader: Sendable {
       mayBeCommand: mayBeCommand,
       mayBeProse: isProse || Self.isSentence(text, startsWithCommand: isKnown),
       isStatement: !isKnown || isProse || isMisspelled(first) || Lexicon.isStatement(text))
-    if let reading = reading(of: text, as: kind) { return reading }
+    if let reading = certainReading(of: text, as: kind) { return reading }
     // `b is wrong` and `yes or no` are neither answers nor commands, but `b 3` is `back 3`.
     if words.count > 1, !hasShellSyntax, Int(words[1]) == nil,
       startsWithLetterOrReply(Phrase(text))
@@ -142,7 +136,7 @@ package struct AnswerReader: Sendable {
       return .invalid
     }
     // `8472/udp` is not the path of a program.
-    if form == .number, !isFrozen, first.first?.isNumber == true, !hasShellSyntax {
+    if form == .number, first.first?.isNumber == true, !hasShellSyntax {
       return .invalid
     }
     if mayBeCommand { return .none }
@@ -154,22 +148,18 @@ package struct AnswerReader: Sendable {
 
   /// Reads a text that cannot be a command.
   package func read(_ text: String) -> Reading {
-    quotedAnswer(in: text).map(Reading.answer) ?? reading(of: text, as: LineKind()) ?? .invalid
+    quotedAnswer(in: text).map(Reading.answer) ?? certainReading(of: text, as: LineKind())
+      ?? .invalid
   }
 
   /// Reads `k get pods` as `kubectl get pods`, unless the author lists it as typed.
   private func expandingShortcut(in text: String) -> String {
-    guard rules.hasKubectlShortcut, text.hasPrefix("k "), candidate(equalTo: Phrase(text)) == nil,
+    guard text.hasPrefix("k "), candidate(equalTo: Phrase(text)) == nil,
       quotedAnswer(in: text) == nil
     else { return text }
     let verbs: [String] = kubectlVerbs()
     let isCall: Bool = text.split(separator: " ").contains { verbs.contains(String($0)) }
     return isCall ? "kubectl" + text.dropFirst() : text
-  }
-
-  private func reading(of text: String, as kind: LineKind) -> Reading? {
-    isFrozen
-      ? frozenAnswer(in: text, as: kind).map(Reading.answer) : certainReading(of: text, as: kind)
   }
 
   /// The `answer = …` line that gives exactly this answer. Transcripts record it as the

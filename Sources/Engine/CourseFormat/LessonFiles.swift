@@ -36,7 +36,7 @@ package struct LessonFiles: Sendable {
   /// `course.yaml`.
   package var releaseName: String?
   /// True if worlds without CoreDNS get hosted DNS, from the same files.
-  package var hostedDNS: Bool = false
+  package var hostedDNS: Bool = true
   /// True if tasks have the shared guards, from the same files.
   package var isGuarded: Bool = false
   /// The `guardSettings` field of `practice.yaml`.

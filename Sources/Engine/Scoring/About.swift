@@ -3,5 +3,4 @@
 //
 // Scores are integers in thousandths of a point, and percentages with decimals are in thousandths
 // of a percent, so that results are exact on every machine. `SessionSettings` holds everything
-// outside the inputs that affects a session's output. `Rules` names each behavior that differs
-// between releases, so that an old transcript keeps its grade.
+// outside the inputs that affects a session's output.

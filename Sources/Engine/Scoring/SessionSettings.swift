@@ -9,8 +9,6 @@ package struct SessionSettings: Hashable, Sendable {
   package var isTerminal = false
   /// True when a person types the input, so that a lesson can ask for confirmation.
   package var isInteractive: Bool = false
-  /// The rules under which the next inputs run and are scored.
-  package var rules: Rules = .current
   /// True when the output can show styles.
   package var isStyled = false
   /// True for screen readers: diagrams and boxes are replaced with sentences.
@@ -27,9 +25,6 @@ package struct SessionSettings: Hashable, Sendable {
   package var closingTime: Int?
   /// True when only the score is needed, so that pages are not rendered. It is never recorded.
   package var isHeadless: Bool = false
-
-  /// True if commands are laid out so that they can be copied from a terminal.
-  package var hasTerminalLayout: Bool { isTerminal && rules.laysOutCommands }
 
   package init(language: Language = .english, columns: Int = 80) {
     self.language = language

@@ -6,7 +6,4 @@ package enum Cutoff: Hashable, Sendable {
   /// The simulated seconds since a polling loop started, with the loop's source text. Release 0.8.0
   /// reported cutoffs in this form.
   case loop(source: String, seconds: Int64)
-  /// A single run of the program reached its step limit. No time was reported, but the replay
-  /// reaches the same limit by itself.
-  case runLimit
 }

@@ -20,7 +20,6 @@ package enum Format1 {
       kind: mode, setup: setup,
       surroundings: SessionSettings(language: language, columns: min(columns, 10_000)),
       seed: record["seed"]?.string.flatMap { UInt64($0) } ?? 1)
-    start.settings.rules = .v020
     start.provenance.engine = record["engine"]?.string ?? ""
     start.provenance.build = ""
     start.learner = record["learner"]?.string ?? ""

@@ -33,11 +33,6 @@ package struct SessionStart: Hashable, Sendable {
   package var attempt: Int { setup["attempt"]?.int.map { Int(clamping: $0) } ?? 1 }
   /// True if the session can continue from its recorded results when its inputs no longer earn them.
   package var canRestart: Bool { ["lesson", "quiz"].contains(kind) }
-  /// The rules that the session began with.
-  package var rules: Rules {
-    ["lesson", "sandbox"].contains(kind)
-      ? settings.rules : settings.rules.limited(bySetup: setup)
-  }
 
   package init(
     kind: String, setup: Value = .emptyObject, surroundings: SessionSettings = SessionSettings(),
@@ -71,6 +66,10 @@ package struct SessionStart: Hashable, Sendable {
       let seed = tree["seed"]?.string.flatMap({ UInt64($0) })
     else { return nil }
     self.init(kind: kind, setup: setup, surroundings: settings, seed: seed)
+    // Before 0.8.0, a person's interview had the order that a piped one still has.
+    if kind == "interview", tree["around"]?["scoring"]?.int ?? 0 < 4 {
+      self.settings.isInteractive = false
+    }
     provenance = Provenance(tree)
     assignment = tree["assignment"]?.string ?? ""
     learner = tree["learner"]?.string ?? ""
@@ -79,11 +78,20 @@ package struct SessionStart: Hashable, Sendable {
 }
 
 extension SessionSettings {
+  /// Releases 0.6.0 to 0.10.0 wrote 2 to 6, chose their behavior by it, and refuse any other value.
+  /// It has no effect on a replay.
+  private static let scoring: Int64 = 7
+
+  /// The `scoring` of recorded settings, if it comes from a newer release.
+  static func unknownScoring(in tree: Value) -> Value? {
+    tree["scoring"].flatMap { (2...scoring).contains($0.int ?? 0) ? nil : $0 }
+  }
+
   var tree: Value {
     var tree: Value = ["lang": .string(language.rawValue), "columns": .int(Int64(columns))]
     if isTerminal { tree["terminal"] = true }
     if isInteractive { tree["interactive"] = true }
-    rules.mark(settings: &tree)
+    tree["scoring"] = .int(Self.scoring)
     if passMark != .lesson { tree["mark"] = .int(Int64(passMark.percent)) }
     if isStyled { tree["styled"] = true }
     if isAccessible { tree["accessible"] = true }
@@ -97,12 +105,11 @@ extension SessionSettings {
   init?(_ tree: Value) {
     guard let language = tree["lang"]?.string.flatMap(Language.init(rawValue:)),
       let columns = tree["columns"]?.int, (1...10_000).contains(columns),
-      let rules = Rules(settings: tree)
+      Self.unknownScoring(in: tree) == nil
     else { return nil }
     self.init(language: language, columns: Int(columns))
     isTerminal = tree["terminal"]?.bool ?? false
     isInteractive = tree["interactive"]?.bool ?? false
-    self.rules = rules
     if let percent = tree["mark"]?.int { passMark = PassMark(percent: Int(clamping: percent)) }
     isStyled = tree["styled"]?.bool ?? false
     isAccessible = tree["accessible"]?.bool ?? false

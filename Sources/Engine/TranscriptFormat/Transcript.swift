@@ -198,8 +198,8 @@ package struct Transcript: Sendable {
     var marker: String?
     if let format = tree["format"]?.int, format > SessionStart.format {
       marker = "format \(format)"
-    } else if let settings = tree["around"], Rules(settings: settings) == nil {
-      marker = "scoring " + (settings["scoring"] ?? .null).json().prefix(20)
+    } else if let scoring = tree["around"].flatMap(SessionSettings.unknownScoring) {
+      marker = "scoring " + scoring.json().prefix(20)
     }
     let text: Text =
       marker.map { Text("recorded by a newer kubestep (\($0))", "由更新版本的 kubestep 记录（\($0)）") }

@@ -32,8 +32,6 @@ package struct ServerHost: Sendable {
   package var isFromEntrypoint = false
   /// True if the server is PID 1 of its container. Set only while it handles a signal.
   package var isFirstProcess: Bool = false
-  /// False while an older transcript replays: a server then starts at once and checks fewer settings.
-  package var isRealistic: Bool = true
   /// True while a server in another container holds the lock on the data of a `LockingServer`.
   package var isDataLocked: Bool = false
   /// True if a starting program may sleep, because what it prints later reaches its log or its terminal.
@@ -108,7 +106,7 @@ package struct ServerHost: Sendable {
 
   /// Delays the server's ports and the rest of its startup log.
   package mutating func initialize(seconds: Int64 = 5) {
-    if isRealistic { initialization = (seconds, log.count) }
+    initialization = (seconds, log.count)
   }
 
   /// The time at which the next log entry appears.
@@ -171,7 +169,7 @@ package struct ServerHost: Sendable {
 
   /// Prints `message` and exits unless `text` is an integer.
   mutating func requireNumber(_ text: String, status: Int32, _ message: String) throws(ServerHalt) {
-    guard isRealistic, Int(text) == nil else { return }
+    guard Int(text) == nil else { return }
     failure = .number(text)
     print(message, isError: true)
     throw .exit(status)

@@ -69,10 +69,6 @@ package enum ServerLimitations {
     settings["server options and configuration files", shownAs: name]
   }
 
-  package static var dataLock: Limitation? {
-    settings["MySQL's lock on its data directory"]?.asAdvice
-  }
-
   static let httpd = LimitationTable("httpd directives", in: .images)
 
   static func httpdDirective(_ name: String) -> Limitation? {

@@ -52,8 +52,6 @@ package struct APIServer: Sendable {
   package var random: Random
   /// The Kubernetes release that the API server runs.
   package var release = Release.defaultRelease
-  /// True if a write that breaks the `ValueRules` is refused.
-  package var refusesInvalidValues: Bool = false
 
   package init(seed: UInt64, serviceRange: String = "10.96.0.0/12") {
     types = Catalog.builtIn

@@ -7,8 +7,7 @@
 // - Credentials: the cluster's certificate authority, and ServiceAccount tokens.
 // - Reasons: the values with which components explain themselves to the `why` command.
 // - Rules: calculations that several components must agree on, such as a pod's requests.
-// - `Release` and `ReleaseChange` describe the differences between Kubernetes releases, and
-//   `Switches` those between kubestep releases and session types.
+// - `Release` and `ReleaseChange` describe the differences between Kubernetes releases.
 //
 // A component never calls the API server directly. It adds a request to its `Effects`, and later
 // gets the response as a separate event, with the `Ticket` that it chose. A request can be delayed,

@@ -20,9 +20,8 @@ package struct ProcessContext: Hashable, Sendable {
   package var network: Place?
   /// True for checks and installers, whose kubectl does not depend on the learner's credentials.
   package var hasOwnKubeconfig: Bool = false
-  /// The simulation's rule switches. They are fixed when the program starts, because every replay
-  /// of its tape must make the same calls.
-  package var switches = Switches()
+  /// True for checks, whose clients read the cluster as it is now, without taking time to start.
+  package var startsAtOnce: Bool = false
   /// The lines that were typed at the prompt. Only a line that runs `history` gets them.
   package var history: [String] = []
 

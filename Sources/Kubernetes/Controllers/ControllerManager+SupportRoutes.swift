@@ -63,7 +63,7 @@ extension ControllerManager {
     case Catalog.claims, Catalog.volumes, Catalog.storageClasses:
       routes += storageRoutes(kind, old: old, new: new)
     case Catalog.pods:
-      if switches.collectsOrphanedPods, let pod = new as? Object<Pod>, !pod.spec.nodeName.isEmpty,
+      if let pod = new as? Object<Pod>, !pod.spec.nodeName.isEmpty,
         !pod.metadata.isBeingDeleted || old == nil,
         cache.get(Node.self, ObjectKey("", pod.spec.nodeName)) == nil
       {

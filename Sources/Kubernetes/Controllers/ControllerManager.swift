@@ -46,7 +46,6 @@ package struct ControllerManager: Sendable {
 
   /// The controllers that `--controllers` disables.
   package var disabled: [ControllerName] = []
-  package var switches = Switches()
   /// `--terminated-pod-gc-threshold`; 0 keeps all terminated pods.
   package var terminatedPodLimit: Int = 0
   var deployments = DeploymentController()
@@ -115,7 +114,7 @@ package struct ControllerManager: Sendable {
     let startsDeletion: Bool =
       old?.metadata.isBeingDeleted == false && new?.metadata.isBeingDeleted == true
     for route in cloudWork ?? routes(event.kind, old: old, new: new, effects.now) {
-      if route.controller == .namespace, startsDeletion, switches.hasRealisticDelays,
+      if route.controller == .namespace, startsDeletion,
         !disabled.contains(.namespace)
       {
         enqueue(
@@ -286,7 +285,7 @@ package struct ControllerManager: Sendable {
         cache.get(Node.self, context.key) == nil && deletedNodes.insert(context.key.name).inserted
       PodGarbageCollector.reconcile(
         evictions.pods(on: context.key.name, cache), isFirst: isFirst, &context)
-      if !isFirst, switches.collectsOrphanedPods { deletedNodes.remove(context.key.name) }
+      if !isFirst { deletedNodes.remove(context.key.name) }
     }
   }
 

@@ -25,7 +25,6 @@ package protocol DockerEnvironment {
   // MARK: Container runtime
 
   var runtime: ContainerRuntime { get set }
-  var switches: Switches { get }
   func servers(at place: ProcessContext.Place) -> [RunningServer]
   func account(at place: Place, title: Text, inspect: String, logs: String, isPrevious: Bool)
     -> ContainerAccount

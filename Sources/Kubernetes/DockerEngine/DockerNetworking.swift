@@ -190,7 +190,6 @@ package enum DockerNetworking {
           .addRoute(Route(.everything, via: gateway, device: device), .replace), in: space)
       }
     }
-    guard env.switches.hasRealisticServers else { return }
     // dockerd announces the address, which may have belonged to another container a moment ago.
     let peers: [String] = (env.docker.engine(on: host)?.containers ?? []).filter {
       $0.isRunning && $0.endpoints.contains { $0.network == endpoint.network }

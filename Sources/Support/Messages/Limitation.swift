@@ -15,6 +15,9 @@ public struct Limitation: Hashable, Sendable {
   /// True for a caveat about an absence or an abridged view. Only the learner sees advice: no check
   /// or script does, so it never changes a verdict.
   public private(set) var isAdvice: Bool = false
+  /// True for advice on how a desktop cluster or a real etcd differs. A lesson may teach that itself,
+  /// or make it the fault to find, so the tutor decides whether to show it.
+  public private(set) var isDifference: Bool = false
 
   public init(_ subject: Text, real: Text, instead: Text) {
     self.subject = subject
@@ -38,6 +41,12 @@ public struct Limitation: Hashable, Sendable {
     var advice: Limitation = self
     advice.isAdvice = true
     return advice
+  }
+
+  public var asDifference: Limitation {
+    var difference: Limitation = asAdvice
+    difference.isDifference = true
+    return difference
   }
 
   /// The diagnosis, if this is a mistake rather than a limitation.

@@ -21,11 +21,11 @@ extension KeyCommand {
       for line in flags.format == "simple" ? lines : [EtcdJSON.response(revision, fields)] {
         system.print(line)
       }
-      if system.context.switches.notesDifferences, case .keys(let keys, _) = reply,
+      if case .keys(let keys, _) = reply,
         !flags.has("keys-only"), !flags.has("count-only"),
         keys.contains(where: { $0.key.hasPrefix("/registry/") })
       {
-        system.report(EtcdLimitations.values["protobuf values in etcd"])
+        system.report(EtcdLimitations.values["protobuf values in etcd"]?.asDifference)
       }
       return 0
     default: throw EtcdFlags.timeoutError

@@ -166,13 +166,7 @@ struct KubeadmInit {
     try preflight(&system)
     var files: ControlPlaneFiles = try files(&system)
     let server: String = try beginCluster(on: files.machine, &system)
-    if system.context.switches.needsPodNetwork {
-      files.hasPodNetwork = configuration.podSubnet != nil
-    } else if configuration.podSubnet == nil {
-      let setting: String = flags.isSet("config") ? "networking.podSubnet" : "--pod-network-cidr"
-      system.report(
-        KubeadmLimitations.flags["other addresses", shownAs: "kubeadm init without " + setting])
-    }
+    files.hasPodNetwork = configuration.podSubnet != nil
     try system.set(unit: "kubelet", running: false)
     try files.writeCredentials(isFirst: true, &system)
     files.writeEtcdManifest(&system)

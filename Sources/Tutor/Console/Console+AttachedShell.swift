@@ -14,8 +14,7 @@ extension Console {
   /// Sends Ctrl-C to the container's shell that a client is attached to.
   /// - Returns: true if the client is back at a prompt or has exited.
   mutating func interruptShell(attachedTo pid: Int) -> Bool {
-    // In a replay of a transcript from before 0.8.0, Ctrl-C ends the client instead.
-    guard settings.rules.revisesInterrupts, world.hasAttachedToShell(pid) else { return false }
+    guard world.hasAttachedToShell(pid) else { return false }
     relayOutput(through: pid)
     for _ in 0..<Self.mostInterrupts {
       guard let shell = world.attachedShell(of: pid) else { break }

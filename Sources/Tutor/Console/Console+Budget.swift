@@ -111,7 +111,6 @@ extension Cutoff {
   /// seconds, so within that second the event count or the polling limit decides.
   func isReached(by pid: Int, from start: LineStart, in world: World) -> Bool {
     switch self {
-    case .runLimit: return false
     case .line(let seconds, let events):
       let elapsed: Int64 = (world.now - start.at).count / 1000
       let handled: Int = world.journal.count - start.events

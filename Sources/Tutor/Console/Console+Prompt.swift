@@ -5,13 +5,12 @@ import Shell
 import Timeline
 
 extension Console {
-  /// The subset of `settings` that all session types share: language, terminal and rules.
+  /// The subset of `settings` that all session types share: language and terminal.
   package var sessionSettings: SessionSettings {
     get {
       var shared = SessionSettings(language: language, columns: settings.columns)
       shared.isTerminal = settings.isTerminal
       shared.isAccessible = settings.isAccessible
-      shared.rules = settings.rules
       return shared
     }
     set {
@@ -19,7 +18,6 @@ extension Console {
       settings.columns = newValue.columns
       settings.isTerminal = newValue.isTerminal
       settings.isAccessible = newValue.isAccessible
-      settings.rules = newValue.rules
     }
   }
 
@@ -64,7 +62,7 @@ extension Console {
   /// False if the line needs a continuation, as an open quote or a here-document does.
   package func isWhole(_ line: String) -> Bool {
     let words = line.split(separator: " ", maxSplits: 2).map(String.init)
-    guard let first = words.first, Verbs.find(first, words, rules: settings.rules) == nil else {
+    guard let first = words.first, Verbs.find(first, words) == nil else {
       return true
     }
     return Shell.isComplete(line)

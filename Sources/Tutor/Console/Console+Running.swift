@@ -54,7 +54,7 @@ extension Console {
   private mutating func advance(_ pid: Int, _ slice: Slice) -> Advance? {
     collectOutput(pid)
     let foreground = ForegroundProcess(
-      pid: pid, rules: settings.rules, isManual: settings.isManual, returnsAtOnce: returnsAtOnce,
+      pid: pid, isManual: settings.isManual, returnsAtOnce: returnsAtOnce,
       start: running.lineStart,
       timeLimit: settings.lineTimeLimit, cutoff: running.cutoff)
     switch foreground.state(in: world) {
@@ -108,8 +108,7 @@ extension Console {
   /// Ends a command that would run until Ctrl-C on a real terminal, and prints `notice`. If
   /// possible, only the command's watch is stopped, and the rest of the line continues.
   mutating func endForeground(_ pid: Int, worker: Int, saying notice: Text = Foreground.notice) {
-    // In a replay of a transcript from before 0.7.0, the whole line always ends.
-    if settings.rules.finishesWaits, worker == pid, world.canStopWatch(pid),
+    if worker == pid, world.canStopWatch(pid),
       running.lineStart.stoppedWatches.count < Self.mostStoppedWatches
     {
       running.lineStart.stoppedWatches.append(world.process(pid)?.watchPurpose ?? .changes)

@@ -74,7 +74,6 @@ extension Console {
     clearStops()
     settings.isTerminal = false
     settings.readsTakeNoTime = false
-    settings.rules = .v080
     settings.lineTimeLimit = .seconds(seconds)
     settings.language = .english
     settings.isManual = true

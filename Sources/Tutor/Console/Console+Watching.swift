@@ -38,8 +38,6 @@ extension Console {
   /// Runs to the end of the foreground command; false if it does not end by itself within the time limit of a watch.
   /// - Parameter canBecomeJob: true for a container, which continues as a job if it is slow and no command follows it.
   mutating func finishCommand(of pid: Int, canBecomeJob: Bool) -> Bool {
-    // A replay of a transcript from before 0.7.0 does not wait.
-    guard settings.rules.finishesWaits else { return false }
     let worker: Int = world.awaitedProcess(of: pid)
     guard let started = world.process(worker)?.commandStartedAt else { return false }
     let horizon: Instant = world.now + ForegroundProcess.watchTimeout
@@ -65,7 +63,7 @@ extension Console {
   mutating func stopWaiting(_ pid: Int) {
     let worker: Int = world.awaitedProcess(of: pid)
     let isBlocked: Bool =
-      settings.rules.finishesWaits && world.process(worker)?.watchPurpose == .condition
+      world.process(worker)?.watchPurpose == .condition
     endForeground(pid, worker: worker, saying: isBlocked ? Self.blocked : Foreground.notice)
   }
 

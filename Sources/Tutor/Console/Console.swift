@@ -7,7 +7,6 @@ import Kubeadm
 import Kubectl
 import Messages
 import Resources
-import Scoring
 import Shell
 import Simulation
 import Snapshots
@@ -101,7 +100,7 @@ package struct Console: Sendable {
       timeline: timeline, language: language, columns: settings.columns,
       isTerminal: settings.isTerminal,
       isAccessible: settings.isAccessible, hidesCauses: settings.hidesCauses,
-      longestChangeList: settings.rules.longestChangeList, context: contextWithoutHistory,
+      context: contextWithoutHistory,
       typed: typed,
       endedLines: endedLines, exit: running.exit, isPaused: isPaused, isAtEvent: debugger.isAtEvent,
       changeCursor: debugger.changeCursor, earliestChange: debugger.earliestChange, focus: _focus,
@@ -133,7 +132,7 @@ package struct Console: Sendable {
     if first == "capture", words.count > 2, words[1] != "start", words[1] != "stop" {
       // `capture FILE COMMAND` records packets while the command runs.
       captureLine(line, file: words[1])
-    } else if let reader = world.reader, Verbs.find(first, words, rules: settings.rules) == nil {
+    } else if let reader = world.reader, Verbs.find(first, words) == nil {
       // An interactive program, such as a container's shell, is waiting for input.
       send(line, to: reader)
     } else if first == "exit", words.count == 1, isAwayFromHome, let host = sshHosts.popLast() {
@@ -150,7 +149,7 @@ package struct Console: Sendable {
       let result: Outcome = outcome(of: SSHVerb(), host)
       log(line, result)
       say(laidOut(result))
-    } else if let verb = Verbs.find(first, words, rules: settings.rules) {
+    } else if let verb = Verbs.find(first, words) {
       if verb.isFilterable(words), let end = line.firstIndex(where: { "|>".contains($0) }) {
         return pipe(verb, in: line, upTo: end)
       }
@@ -222,7 +221,7 @@ package struct Console: Sendable {
     return session
   }
 
-  /// The context for the process of the next line: its machine, language, terminal and rules.
+  /// The context for the process of the next line: its machine, language and terminal.
   var context: ProcessContext {
     var context: ProcessContext = contextWithoutHistory
     if HistoryVerb.isCalled(in: typed.last ?? "") { context.history = typed }
@@ -236,9 +235,7 @@ package struct Console: Sendable {
     context.isTerminal = settings.isTerminal
     context.isInteractive = true
     context.hasOwnKubeconfig = settings.isChecking
-    context.switches = settings.rules.switches(inSandbox: settings.isSandbox)
-    if settings.isChecking { context.switches.hasRealisticDelays = false }
-    context.switches.savesIterations = running.cutoff != .runLimit
+    context.startsAtOnce = settings.isChecking
     context.columns = settings.columns
     return context
   }

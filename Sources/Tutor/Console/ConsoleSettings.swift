@@ -1,5 +1,4 @@
 import Messages
-import Scoring
 import Simulation
 
 /// How a console runs lines and prints their output. The session that owns the console sets these.
@@ -9,8 +8,8 @@ package struct ConsoleSettings: Sendable {
   package var isManual: Bool
   /// True in a copy that runs a check, which does not use the learner's credentials.
   package var isChecking: Bool = false
-  /// The release whose behavior the next lines get. A replay uses the rules it was recorded with.
-  package var rules: Rules = .current
+  /// True to print the notes that are marked `isDifference`.
+  package var notesDifferences: Bool = false
   /// True when nothing that happens here is graded.
   package var isSandbox: Bool = false
   /// The simulated time that passes before each line, to model typing. It is zero in lessons, where

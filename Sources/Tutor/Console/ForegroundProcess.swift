@@ -1,5 +1,4 @@
 import Cluster
-import Scoring
 import Simulation
 import TranscriptFormat
 
@@ -8,8 +7,6 @@ import TranscriptFormat
 ///
 /// The learner cannot press Ctrl-C in simulated time, so most states describe a way in which a
 /// command could block forever. A process with a *deadline*, such as a timeout, ends by itself.
-/// `rules.revisesInterrupts` is false only under the rules from before 0.8.0, which a replay of an
-/// older transcript uses.
 struct ForegroundProcess {
   enum State {
     /// The next event can be handled.
@@ -40,7 +37,6 @@ struct ForegroundProcess {
   static let watchTimeout: Milliseconds = .seconds(600)
 
   let pid: Int
-  let rules: Rules
   /// True if the learner advances the cluster by hand.
   let isManual: Bool
   /// True when the prompt does not wait for the cluster to settle.
@@ -89,13 +85,13 @@ struct ForegroundProcess {
 
   /// True if the program, or the container shell that it is attached to, would never finish.
   private func isEndless(in world: World) -> Bool {
-    let shell: Int? = rules.revisesInterrupts ? world.attachedShell(of: pid) : nil
+    let shell: Int? = world.attachedShell(of: pid)
     if let shell {
       if world.hasDeadline(of: shell) { return false }
       if world.isWatching(shell) { return world.isSettled && !world.hasWorkAhead }
     }
     // `tail -f /dev/null` and `sleep infinity` would outlast the line.
-    if rules.revisesInterrupts, world.isContainerShell(shell ?? pid),
+    if world.isContainerShell(shell ?? pid),
       let process = world.process(shell ?? pid), process.isSleeping
     {
       return process.wakeTime - world.now > timeLimit
@@ -104,7 +100,7 @@ struct ForegroundProcess {
     guard let tool = world.processes[shell ?? pid].tool, world.processes[shell ?? pid].isUsingTool
     else { return false }
     // The traffic of jobs and containers consists of background events, which continue in a settled world.
-    if rules.revisesInterrupts, world.isCapture(tool: tool) {
+    if world.isCapture(tool: tool) {
       return world.hasWaitedForTraffic(tool: tool)
         && (world.isSettled || world.isEndless(tool: tool))
     }
@@ -113,7 +109,7 @@ struct ForegroundProcess {
 
   /// The state of a program that is watching something. Nil if the watch should keep running.
   private func state(ofWatch worker: Int, in world: World) -> State? {
-    if world.syncsFiles(worker), !(rules.revisesInterrupts && world.isContainerShell(worker)) {
+    if world.syncsFiles(worker), !world.isContainerShell(worker) {
       return .serving(isContainer: false)
     }
     let showsContainers: Bool = world.showsContainers(worker)

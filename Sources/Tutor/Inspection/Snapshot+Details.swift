@@ -162,7 +162,6 @@ extension Snapshot {
     var context = ProcessContext()
     context.place = Place(machine: host)
     context.language = language
-    context.switches = world.switches
     var look = ReadOnlyTrial(line, context, in: world)
     guard case .readOnly = look.run(), look.exitStatus == 0 else { return "" }
     return look.pieces.map(\.text).joined()

@@ -67,8 +67,7 @@ extension Check {
     {
       let (text, out, exit, _): OutputCache.Value = output(of: line, &cache)
       if case .contains = comparison { return text.trimmed }
-      // Replays of transcripts from before 0.7.0 compare the warnings too.
-      guard console.settings.rules.checksSkipWarnings, text != out else { return text.trimmed }
+      guard text != out else { return text.trimmed }
       if exit == 0, out.trimmed.jsonDocument != nil { return out.trimmed }
       let messages: [Substring] = Substring(text.utf8.dropFirst(out.utf8.count))
         .split(separator: "\n", omittingEmptySubsequences: false).filter { !$0.isWarning }

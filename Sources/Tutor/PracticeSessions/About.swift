@@ -6,7 +6,7 @@
 // commands run in and the output that is waiting to be shown. Start with those two types, and then
 // read a session's `submit`.
 //
-// A session is determined by its chosen questions, seed, rules and recorded inputs, so that grading
+// A session is determined by its chosen questions, seed and recorded inputs, so that grading
 // can replay it. The draws in `Assignments` are repeated by later releases and must not change.
 //
 // Terms:

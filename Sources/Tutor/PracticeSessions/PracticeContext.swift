@@ -18,8 +18,6 @@ package struct PracticeContext: Sendable {
   package private(set) var foreground: Console
   /// The world of the current question or task, until it is first changed.
   package private(set) var pending: DeferredConsole?
-  /// The rules that the session began with.
-  package var rules: Rules = .current
   var isStyled = false
   package var isHeadless: Bool = false
   var isInteractive: Bool = false
@@ -88,12 +86,16 @@ package struct PracticeContext: Sendable {
 
   /// Replaces the world with one that is built when it is first needed.
   mutating func replaceWorld(_ other: DeferredConsole) {
-    guard rules.defersWorlds else { return replaceWorld(other.value) }
     replaceWorld(Self.emptyConsole)
     pending = other
   }
 
-  mutating func buildWorld() { if let pending { replaceWorld(pending.value) } }
+  mutating func buildWorld() {
+    guard let pending else { return }
+    replaceWorld(pending.value)
+    if !foreground.findings.setupProblems.isEmpty { say(.hint, Text.incompleteSetup) }
+    foreground.findings.setupProblems = []
+  }
 
   /// Returns another console with this one's display settings.
   private func adopting(_ other: Console) -> Console {
@@ -115,7 +117,6 @@ package struct PracticeContext: Sendable {
       columns: foreground.settings.columns, isAccessible: foreground.settings.isAccessible,
       isStyled: isStyled,
       language: language)
-    page.isTerminal = foreground.sessionSettings.hasTerminalLayout
     page.withholdsFolds = withholdsSolutions
     write(&page)
     output += page.spans

@@ -13,7 +13,6 @@ extension Cutoff {
       Int64($0)
     }
     switch numbers.count {
-    case 0: self = .runLimit
     case 1 where rows.count > 1:
       self = .loop(source: String(rows[1].dropFirst(2)), seconds: numbers[0])
     case 2: self = .line(seconds: numbers[0], events: Int(numbers[1]))

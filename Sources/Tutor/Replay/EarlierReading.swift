@@ -25,6 +25,9 @@ enum EarlierReading {
   ) -> String? {
     let answer = session.answer(in: record.line)
     let isControlWord = ControlWord.find(record.line) != nil
+    if let item = record.items.first, item.kind == "interview" {
+      return selfAssessment(scoring: item, as: record.line, in: session)
+    }
     if let item = record.items.first {
       // A line that was scored keeps the interpretation that it was scored with.
       guard record.items.count == 1, item.outcome != .skipped, let recorded = item.answer,
@@ -49,5 +52,19 @@ enum EarlierReading {
     var copy = session
     copy.submit(record.line)
     return isVerb && quizVerbs.contains(verb) && copy.items == session.items ? nil : ignored
+  }
+
+  /// A list of key points that earns a recorded self-assessment; nil if the recorded line does. Up to
+  /// 0.10.0, a line could also accept or correct a proposed list.
+  private static func selfAssessment(
+    scoring item: ScoredItem, as line: String, in session: some ReplayableSession
+  ) -> String? {
+    let lists: [String] = [line, "none"] + (1...9).map { "1-\($0)" }
+    let list: String? = lists.first {
+      var copy = session
+      copy.submit($0)
+      return copy.items.contains(item)
+    }
+    return list == line ? nil : list
   }
 }

@@ -63,6 +63,6 @@ extension Invitations {
     let words: [String] = line.split(separator: " ").map(String.init)
     return Owner.table.find(line) != nil || ControlWord.find(line) != nil
       || AnswerReader.confirmation(line) != nil || AnswerReader.isShrug(line)
-      || Verbs.find(words.first ?? "", words, rules: session.sessionSettings.rules) != nil
+      || Verbs.find(words.first ?? "", words) != nil
   }
 }

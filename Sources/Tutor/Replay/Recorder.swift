@@ -15,8 +15,9 @@ package struct Recorder: Sendable {
   private let startTime: Int64
   /// When the last event was recorded.
   private var lastEventTime: Int64
-  /// The settings as of the last record. A line records them only if they have changed.
-  private var surroundings: SessionSettings
+  /// The settings as of the last record. A line records them only if they have changed, or after
+  /// an upgrade, so that an earlier release refuses the lines that follow.
+  private var surroundings: SessionSettings?
   /// The prompt that is waiting for input, and when it appeared.
   private var prompt: (text: String, time: Int64)?
   /// The record of the line that is running.
@@ -193,6 +194,7 @@ package struct Recorder: Sendable {
     to provenance: Provenance, isRestart: Bool, at now: Int64
   ) -> [String] {
     if isRestart { tally = Tally() }
+    surroundings = nil
     return [seal(provenance.added(to: ["what": "upgrade", "restart": .bool(isRestart)]), at: now)]
   }
 

@@ -51,7 +51,7 @@ extension Snapshot {
       return cursor
     }
     let log = ChangeLog(
-      timeline, from: min(start, timeline.branch.tip), longestList: longestChangeList)
+      timeline, from: min(start, timeline.branch.tip))
     return ChangeCursor(log: log, count: log.count(at: position), position: position, start: start)
   }
 

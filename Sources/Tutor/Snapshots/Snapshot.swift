@@ -17,9 +17,6 @@ package struct Snapshot: Sendable {
   package let isAccessible: Bool
   /// True during a scored task in which the learner has to find a cause.
   package var hidesCauses: Bool
-  /// If a command causes more visible changes than this, similar changes to different objects are
-  /// merged into one entry.
-  package let longestChangeList: Int
   /// The context, such as the machine, in which the next line would run.
   package let context: ProcessContext
   /// Every line that was typed.
@@ -45,7 +42,7 @@ package struct Snapshot: Sendable {
 
   package init(
     timeline: Timeline, language: Language, columns: Int, isTerminal: Bool, isAccessible: Bool,
-    hidesCauses: Bool, longestChangeList: Int, context: ProcessContext, typed: [String],
+    hidesCauses: Bool, context: ProcessContext, typed: [String],
     endedLines: [EndedLine], exit: Int32, isPaused: Bool, isAtEvent: Bool,
     changeCursor: Shared<ChangeCursor>?, earliestChange: TimelinePosition, focus: Shared<Focus>,
     traceWalk: Shared<TraceWalk?>, listedTrace: Shared<TraceWalk?>, load: GeneratedLoad
@@ -56,7 +53,6 @@ package struct Snapshot: Sendable {
     self.isTerminal = isTerminal
     self.isAccessible = isAccessible
     self.hidesCauses = hidesCauses
-    self.longestChangeList = longestChangeList
     self.context = context
     self.typed = typed
     self.endedLines = endedLines

@@ -98,7 +98,7 @@ EVIDENCE = {
 
 @pytest.mark.parametrize("place", ["lesson", "exam"])
 def test_a_failing_check_shows_expected_and_actual_values(place):
-    world, solution = f"{{nodes: 1, age: 1, lines: {WEB}}}", "kubectl scale deploy web --replicas=2"
+    world, solution = f"{{nodes: 1, age: 1, dns: false, lines: {WEB}}}", "kubectl scale deploy web --replicas=2"
     checks = "[\n" + "".join(f"      {check},\n" for check in EVIDENCE) + "      ]"
     if place == "lesson":
         lesson([f"{{id: a, kind: task, solution: {solution}, checks: {checks}}}"], world)

@@ -16,7 +16,7 @@ HAN = re.compile("[\u4e00-\u9fff]")
 
 def outputs(lines, language="en"):
     script = [f"on node-1 {line} 2>&1; echo @@" for line in lines]
-    result = run("sandbox", "--lang", language, "-c", "\n".join(script))
+    result = run("sandbox", "--kubernetes", "1.32", "--lang", language, "-c", "\n".join(script))
     texts = result.stdout.split("@@\n")[:-1]
     assert len(texts) == len(lines), result.stderr
     return texts

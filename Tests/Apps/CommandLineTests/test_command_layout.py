@@ -83,14 +83,14 @@ def test_every_command_of_the_course_keeps_its_words(columns):
             assert command[command.index("<<") :] in screen
 
 
-def test_a_long_command_has_its_own_line_only_on_a_terminal():
+def test_a_long_command_has_its_own_line():
     prose = f"Why did the old pods survive? Compare: `{LOGS}`. Then try `ls -l`.\n\n请运行 `docker build .`，再继续。"
     author("intro", prose=prose + "\n\n" + "Wait. " * 12 + "Run `kubectl get csr`.")
     [shown] = screens()
     assert f"Compare:\n    {LOGS}\nThen try  ls -l.\n" in shown
     assert "Run\n    kubectl get csr\n" in shown
     assert "请运行\n    docker build .\n再继续。" in shown
-    assert "--tail=1. Then" in run("learn", "demo", *MINE).stdout
+    assert f"Compare:\n    {LOGS}\n" in run("learn", "demo", *MINE).stdout
 
 
 def test_a_pasted_solution_solves_its_task():

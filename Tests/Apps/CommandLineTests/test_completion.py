@@ -6,7 +6,7 @@ import os
 from pathlib import Path
 
 import pytest
-from support import MINE, author, edit_yaml, grade, learn, read, repeats, run, terminal, verdict, write
+from support import MINE, author, edit_yaml, grade, learn, repeats, run, terminal, verdict
 from web_client import Web
 
 SETUP = [
@@ -179,15 +179,6 @@ def test_checks_read_k_as_kubectl():
     assert verdict(grade(*MINE, learn(["true; sudo k get pods", "", ""]))[0])[3]
     wrong = learn(["echo k get pods", "alias k=echo", "k get pods", "", ""], path="b.cast")
     assert verdict(grade(*MINE, wrong)[0])[1] == 0
-
-
-def test_k_still_fails_in_a_transcript_of_an_earlier_release():
-    author("one summary")
-    cast = read(learn(["K run one --image=nginx"]))
-    cast.lines[0]["line"] = "k run one --image=nginx"
-    cast.start["around"]["scoring"] = 3
-    [row] = grade(*MINE, write("old.cast", cast.sealed()))
-    assert verdict(row)[:2] == ("verified", 0)
 
 
 def test_a_command_answer_may_start_with_k():

@@ -42,5 +42,5 @@ def test_a_sitting_counts_its_new_tasks_and_changes_the_values_of_the_others():
     assert f"New tasks: {len(new)} of 16." in run("exam", "--result", "last", "--learner", "ana").stdout
 
 
-def test_a_script_that_names_its_task_keeps_its_values():
-    assert [sit("liveness")["seed"] for _ in range(2)] == ["1", "1"]
+def test_a_named_task_gets_other_values_the_second_time():
+    assert sit("liveness")["seed"] != sit("liveness")["seed"]

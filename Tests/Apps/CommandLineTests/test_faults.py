@@ -5,7 +5,7 @@ import re
 
 import pytest
 import yaml
-from support import ROOT, copy_course, edit_yaml, grade, read, repeats, run, verdict, write
+from support import ROOT, edit_yaml, grade, read, repeats, run, verdict, write
 
 TASKS = [
     task
@@ -62,30 +62,11 @@ def test_only_the_report_gives_the_cause(language, cause, refusal):
     assert re.search(cause, report) and "$ kubectl get service" in report and "targetPort: 80" in report
 
 
-def remove_later_tasks(practice):
-    """Removes the tasks that were added after release 0.8.0, which change every draw that can include them."""
-    files = [f"exam/full-{name}.yaml" for name in ("volumes", "installation", "gateway", "technique", "images")]
-    later = {task["id"] for name in files for task in yaml.safe_load((ROOT / "lessons" / name).read_text())["tasks"]}
-    practice["tasks"] = [name for name in practice["tasks"] if name not in files]
-    for domain in (domain for exam in practice["exams"] for domain in exam.get("domains", [])):
-        for competency in domain["competencies"]:
-            competency["tasks"] = [name for name in competency["tasks"] if name not in later]
-
-
-# What release 0.6.0 drew.
-@pytest.mark.parametrize(
-    ("topic", "last"),
-    [
-        ([], "dedicated-node configmap-and-secret claim-that-waits"),
-        (["--topic", "cka"], "install-an-operator service-names-fail missing-replicas"),
-        (["--topic", "storage"], "claim-a-volume storage-class site-on-a-volume"),
-    ],
-)
-def test_other_exams_draw_the_same_tasks(topic, last):
-    lessons = copy_course()
-    edit_yaml(lessons / "practice.yaml", remove_later_tasks)
-    run("exam", *topic, "--lessons", lessons, "--seed", 5, "--tasks", 6, "--record", "a.cast", lines=["quit"])
-    assert read("a.cast").start["setup"]["chosen"][3:] == last.split()
+@pytest.mark.parametrize("topic", [[], ["--topic", "cka"], ["--topic", "storage"]])
+def test_a_seed_always_draws_the_same_tasks(topic):
+    for name in "ab":
+        run("exam", *topic, "--seed", 5, "--tasks", 6, "--record", f"{name}.cast", lines=["quit"])
+    assert read("a.cast").start["setup"]["chosen"] == read("b.cast").start["setup"]["chosen"]
 
 
 def author(**changes):

@@ -128,7 +128,8 @@ def test_the_ending_names_each_loss():
 def test_hints_of_release_0_5_keep_their_cost():
     """The fixture took three hints in the first task, which has none, so 0.5.0 charged thrice for the solution."""
     author()
-    assert grade(FIXTURES / "repeated-hints-0.5.0.cast", *MINE)[0]["score"] == 1
+    [row] = grade(FIXTURES / "repeated-hints-0.5.0.cast", *MINE)
+    assert (row["status"], row["score"], row["recordedScore"]) == ("unverified", 3, 1)
     path = Path("state/kubestep/progress/learner/demo.1.cast")
     path.parent.mkdir(parents=True)
     shutil.copy(FIXTURES / "repeated-hints-0.5.0.cast", path)
@@ -136,7 +137,8 @@ def test_hints_of_release_0_5_keep_their_cost():
         ("", "3/5"), ("b", "Enter"), ("", "4/5"), ("hint", "Show the solution"), ("yes", "leaving 3 of 4"),
         ("hint", "repeated"), (start_pod("two"), "Solved"), ("", "5/5"), ("", "6 of 10"),
     )  # fmt: skip
-    assert verdict(grade(path, *MINE)[0]) == ("verified", 6, 10, True)
+    [row] = grade(path, *MINE)
+    assert (row["status"], row["score"], row["recordedScore"]) == ("unverified", 8, 6)
 
 
 def finish():

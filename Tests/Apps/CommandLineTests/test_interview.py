@@ -38,10 +38,9 @@ def test_every_question_has_follow_ups():
     ("lines", "verdict"),
     [
         ([ANSWER, ""], "0 of 4"),
-        (["traffic restart slow kubelet", "yes"], "0 of 4"),
+        (["traffic restart slow kubelet", "yes", "2"], "1 of 4"),
         ([ANSWER, "kubelet runs them", "4"], "1 of 4"),
         ([ANSWER, "1-3"], "3 of 4"),
-        ([ANSWER, "+3 +4 -1"], "2 of 4"),
         ([ANSWER, "9", "全部"], "4 of 4"),
         ([ANSWER, "none"], "0 of 4"),
         (["", ""], "0 of 4"),

@@ -55,11 +55,18 @@ def test_typed_ahead_lines_are_not_the_reply():
         child.expect(text)
 
 
-@pytest.mark.parametrize("kind", ["ended", "timeout", "exhausted", "interrupted", "late-interrupted"])
+@pytest.mark.parametrize("kind", ["ended", "timeout", "interrupted", "late-interrupted"])
 def test_loops_of_release_0_8_keep_their_grade(kind):
     """Each fixture solves its task only if the loop has stopped at the recorded second or iteration."""
     author("one summary")
     assert verdict(grade(Path(__file__).with_name("Fixtures") / f"{kind}-loop-0.8.0.cast", *MINE)[0]) == PASSED
+
+
+@pytest.mark.slow
+def test_a_loop_that_only_release_0_8_exhausted_is_held():
+    author("one summary")
+    [row] = grade(Path(__file__).with_name("Fixtures") / "exhausted-loop-0.8.0.cast", *MINE)
+    assert (row["status"], row["recordedScore"], row["grade"]["state"]) == ("unverified", 4, "held")
 
 
 @pytest.mark.slow

@@ -117,7 +117,7 @@ def test_back_shows_the_previous_pause_and_no_event():
     child.expect(pexpect.EOF)
 
 
-@pytest.mark.parametrize(("rows", "expected"), [(2, "> row 1 > new > last > EOF"), (40, "... row 39 row 40 last")])
+@pytest.mark.parametrize(("rows", "expected"), [(2, "row 1 new last EOF"), (40, "... row 39 row 40 last")])
 def test_a_solution_shows_the_file_and_not_the_edit(rows, expected):
     setup = [f"seq {rows} | sed 's/^/row /' > a.txt"]
     task([{"output": "cat a.txt", "contains": "last"}], ["sed -i 's/^row 2$/new/' a.txt", "echo last >> a.txt"], setup)

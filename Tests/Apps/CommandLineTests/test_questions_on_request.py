@@ -1,19 +1,24 @@
-"""A question file with `onRequest` joins only the quizzes that ask for it."""
+"""A question file with `onRequest` joins only the quizzes that ask for it. The built-in course has none."""
 
-from support import copy_course, edit_yaml, run
+import json
 
-
-def quiz(*words):
-    return run("quiz", "--seed", 1, "--count", 3, *words, lines=["skip"] * 3).stdout
-
-
-def test_a_seeded_quiz_draws_as_without_the_file():
-    course = copy_course()
-    edit_yaml(course / "practice.yaml", lambda index: index["questions"].remove("30-network-by-hand/questions.yaml"))
-    drawn = quiz()
-    assert "3/3" in drawn
-    assert drawn == quiz("--lessons", course)
+from class_client import write_course
+from support import MINE, edit_yaml, read, run, write
 
 
-def test_a_quiz_that_names_the_lesson_draws_its_questions():
-    assert "network-by-hand  1/3" in quiz("network-by-hand")
+def drawn(path, *words):
+    run("quiz", "--count", 1000, "--record", path, *words)
+    return set(read(path).start["setup"]["chosen"])
+
+
+def test_only_a_quiz_that_names_them_draws_such_questions():
+    write_course()
+    question = {"id": "extra", "form": "word", "ask": "Which?", "answer": "ip", "explain": "It is."}
+    write("mine/more.yaml", json.dumps({"format": 1, "lesson": "demo", "onRequest": True, "questions": [question]}))
+    edit_yaml("mine/practice.yaml", lambda index: index["questions"].append("more.yaml"))
+    assert drawn("all.cast", "--all", *MINE) == {"one", "two"}
+    assert drawn("named.cast", "demo", *MINE) == {"one", "two", "extra"}
+
+
+def test_a_quiz_on_everything_includes_every_lesson():
+    assert set() < drawn("own.cast", "network-by-hand") < drawn("all.cast", "--all")

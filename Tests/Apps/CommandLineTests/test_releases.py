@@ -1,4 +1,4 @@
-"""What each release offered and wrote keeps working."""
+"""What the last release offered keeps working, and what any release wrote still opens."""
 
 import json
 import re
@@ -6,6 +6,7 @@ import shutil
 import subprocess
 from pathlib import Path
 
+import pexpect
 import pytest
 import yaml
 from cast import Cast
@@ -13,6 +14,8 @@ from record_release import store
 from release_files import covered_parts, digest, files_in, files_of, identical_files, numbers, restore, versions
 from support import KUBESTEP, RELEASES, ROOT, copy_course, edit_yaml, grade, read, run, terminal, verdict, write
 
+FIXTURES = Path(__file__).with_name("Fixtures")
+REVIEW = "state/kubestep/progress/learner/review.json"
 VERSIONS = versions()
 FILES = {version: files_of(version) for version in VERSIONS}
 
@@ -82,15 +85,30 @@ def test_the_course_is_archived():
     assert result.returncode == 0, result.stderr
 
 
-@each_release
-def test_flags(version):
-    for command, flags in stored_json(version, "flags.json").items():
+def test_flags_of_the_last_release():
+    for command, flags in stored_json(VERSIONS[-1], "flags.json").items():
         usage = run(command, "--help-hidden").stdout
         assert [word for word in [f"kubestep {command}", *flags] if word not in usage] == []
 
 
 def test_fuzz_traces_its_inputs():
     assert len(run("fuzz", "--only", "readers", "--runs", 3, "--trace").stderr.splitlines()) == 3
+
+
+# The hand-ins that today's model scores differently, each with the cause.
+HELD = {}
+
+
+def check_grade(version, name, row):
+    """The hand-in keeps its share of the points, or it is held, shows its recorded score and is listed."""
+    then = stored_json(version, "grades.json")[name]
+    if f"{version}/{name}" in HELD:
+        assert (row["status"], row["grade"]["state"], row["recordedScore"]) == ("unverified", "held", then["score"])
+        return
+    assert (row["status"], row["passed"]) == ("verified", then["passed"]), name
+    # 0.2.0 also gave points for predictions.
+    assert row["score"] * then["maximum"] == then["score"] * row["maximum"], name
+    assert row["score"] == then["score"] or version == "0.2.0", name
 
 
 def samples(version):
@@ -104,10 +122,8 @@ def samples(version):
 @pytest.mark.slow
 @pytest.mark.parametrize("version", [version for version in VERSIONS if samples(version)])
 def test_grades_of_each_kind_of_work(version):
-    expected = stored_json(version, "grades.json")
     for name in samples(version):
-        [row] = grade(FILES[version]["hand-ins/" + name])
-        assert verdict(row) == ("verified", *(expected[name][key] for key in ("score", "maximum", "passed")))
+        check_grade(version, name, *grade(FILES[version]["hand-ins/" + name]))
 
 
 @each_release_with_hand_ins
@@ -118,11 +134,10 @@ def test_grades(version, course):
     if course == "archive only":
         for folder in [*lessons.glob("[0-9]*"), lessons / "exam"]:
             shutil.rmtree(folder)
-    expected = stored_json(version, "grades.json")
-    rows = grade(restore(version, "hand-ins"), "--lessons", lessons)
-    assert {row["file"].split("/")[-1]: verdict(row) for row in rows} == {
-        name: ("verified", then["score"], then["maximum"], then["passed"]) for name, then in expected.items()
-    }
+    rows = {Path(row["file"]).name: row for row in grade(restore(version, "hand-ins"), "--lessons", lessons)}
+    assert rows.keys() == stored_json(version, "grades.json").keys()
+    for name, row in rows.items():
+        check_grade(version, name, row)
 
 
 @pytest.mark.slow
@@ -131,14 +146,16 @@ def test_class_folder(version):
     folder = restore(version, "class")
     for name, expected in stored_json(version, "class/grades.json").items():
         rows = grade(folder / "data", "--assignment", folder / "assignments" / name)
-        assert {row["learner"]: [row["score"], row["maximum"], row["status"]] for row in rows} == expected
+        scores = {row["learner"]: [row["score"], row["maximum"]] for row in rows}
+        assert scores == {learner: then[:2] for learner, then in expected.items()}
 
 
 @each_release_with_hand_ins
 def test_playback(version):
     for path in restore(version, "hand-ins").iterdir():
         result = run("play", path, "--speed", 0)
-        assert result.returncode == 0 and max(read(path).inputs, key=len) in result.stdout
+        assert result.returncode == 0
+        assert [line for line in read(path).inputs if line not in result.stdout] == []
 
 
 @each_release
@@ -162,7 +179,52 @@ def test_lesson_progress(version):
     child = terminal("learn", "selectors")
     child.expect(r"selectors \d+/\d+ [^\n]*[>?] ")
     assert "cascade=orphan" in child.before
-    child.close()
+    child.sendline("quit")
+    child.expect(pexpect.EOF)
+    saved = [path for name, path in FILES[version].items() if re.fullmatch("state/.*/selectors.1.cast", name)]
+    for path in saved:
+        assert grade("selectors")[0]["recordedScore"] == grade(path)[0]["recordedScore"] > 0
+
+
+@pytest.mark.parametrize("version", [version for version in VERSIONS if REVIEW in FILES[version]])
+def test_the_review_schedule_keeps_its_entries(version):
+    [path] = restore(version, "state").rglob("review.json")
+    before = json.loads(path.read_text())
+    run("review", lines=["skip"])
+    after = json.loads(path.read_text())
+    assert after != before and [item["id"] for item in after["items"]] == [item["id"] for item in before["items"]]
+
+
+DRILL = "format: 1\nid: drill\nexam: {topics: [node-monitor-grace-period], tasks: 1, minutes: 20}\n"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "recorded"), [("submitted", 0), ("unsubmitted", None)])
+def test_an_exam_that_met_a_fault_of_release_0_10_is_held(name, recorded):
+    """Both edit a static pod's manifest beside its backup, which earned nothing in 0.10.0."""
+    [row] = grade(FIXTURES / f"{name}-exam-0.10.0.cast", "--assignment", write("drill.yaml", DRILL))
+    assert (row["status"], row["grade"]["state"], row["score"]) == ("unverified", "held", 5)
+    assert (row["recordedScore"], row["divergence"]["number"]) == (recorded, 2)
+
+
+def test_a_half_finished_quiz_continues_in_a_form_that_its_release_refuses():
+    work = write("quiz.yaml", "format: 1\nid: half\nquiz: {topics: [selectors], count: 3}\n")
+    shutil.copy(FIXTURES / "half-quiz-0.10.0.cast", "a.cast")
+    assert "2/3" in run("start", work, "--learner", "s1", "--record", "a.cast", lines=["0", "skip"]).stdout
+    assert [line.get("around", {}).get("scoring") for line in read("a.cast").lines] == [None, 7, None]
+    assert verdict(grade("a.cast", "--assignment", work)[0]) == ("verified", 1, 3, False)
+
+
+@pytest.mark.parametrize("version", ["0.6.0", VERSIONS[-1]])
+def test_a_forged_old_transcript_is_no_verified_pass(version):
+    run("quiz", "selectors", "--count", 2, "--record", "a.cast", lines=["skip"] * 2)
+    cast = read("a.cast")
+    cast.start.update(engine=version, build="0" * 16)
+    cast.start["around"]["scoring"] = 2
+    for item in (item for line in cast.lines for item in line["items"]):
+        item.update(score=1, outcome="passed")
+    [row] = grade(write("a.cast", cast.sealed()))
+    assert (*verdict(row), row["recordedScore"]) == ("unverified", 0, 2, False, 2)
 
 
 def test_sandbox_resumes_with_any_source_of_lines():
@@ -182,18 +244,18 @@ def test_edits_to_format_1(monkeypatch):
     cast = read(path)
     cast.lines[1]["line"] = "answer 4"
     assert grade(write("input.cast", cast.text()))[0]["status"] == "modified"
-    [row] = grade(write("both.cast", path.read_text().replace("answer 1", "answer 4")))
-    assert (*verdict(row), row["recordedScore"]) == ("unverified", 23, 24, False, 24)
+    [row] = grade(write("both.cast", path.read_text().replace(max(cast.inputs, key=len), "skip")))
+    assert (*verdict(row), row["recordedScore"]) == ("unverified", 4, 10, False, 24)
 
 
 def test_prediction_points_of_format_1_do_not_replace_the_tasks():
     path = RELEASES / "0.2.0/hand-ins/selectors.en.cast"
     task = max(read(path).inputs, key=len)
     text = path.read_text().replace(task, "skip").replace("24/24", "18/24")
-    assert verdict(grade(write("a.cast", text))[0]) == ("unverified", 18, 24, False)
+    assert verdict(grade(write("a.cast", text))[0]) == ("unverified", 4, 10, False)
 
 
-@pytest.mark.parametrize(("scoring", "is_at_start"), [(7, True), ("4", True), (99, False)])
+@pytest.mark.parametrize(("scoring", "is_at_start"), [(8, True), ("4", True), (99, False)])
 def test_unknown_scoring_rules_are_refused(scoring, is_at_start):
     cast = Cast((ROOT / "transcripts/selectors.en.cast").read_text())
     (cast.start if is_at_start else cast.lines[3])["around"] = cast.start["around"] | {"scoring": scoring}

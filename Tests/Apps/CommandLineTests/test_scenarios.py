@@ -242,12 +242,13 @@ def test_an_unchecked_task_can_be_checked_again():
     assert "You scored 4 of 4" in learn("", "done", "touch flag", "done", "")
 
 
-def test_a_released_transcript_keeps_the_verdict_of_such_a_script():
+def test_a_released_transcript_that_such_a_script_passed_is_held():
     # 0.8.0 did not simulate awk's split.
     script = """bad=$(echo a 0/1 | awk '{split($2,r,"/"); if (r[1]!=r[2]) print $1}'); [ -z "$bad" ]"""
     scenario(steps=[{"text": TEXT, "verify": script}])
     path = Path(__file__).with_name("Fixtures") / "unchecked-script-0.8.0.cast"
-    assert verdict(grade(path, "--lessons", "lab")[0]) == ("verified", 4, 4, True)
+    [row] = grade(path, "--lessons", "lab")
+    assert (*verdict(row), row["recordedScore"]) == ("unverified", 0, 4, False, 4)
 
 
 def test_an_installed_program_is_not_a_question():

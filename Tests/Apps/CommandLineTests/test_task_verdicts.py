@@ -25,9 +25,9 @@ def exam(marks, lines, defaults="", dns=""):
 @pytest.mark.parametrize(
     ("defaults", "dns", "expected"),
     [
-        ("hostedDNS: true", "", "Welcome to nginx"),
-        ("hostedDNS: true", "dns: false,", "This cluster has no DNS"),
-        ("", "", "This cluster has no DNS"),
+        ("", "", "Welcome to nginx"),
+        ("", "dns: false,", "This cluster has no DNS"),
+        ("hostedDNS: false", "", "This cluster has no DNS"),
     ],
 )
 def test_a_service_name_resolves_or_gets_a_note(defaults, dns, expected):

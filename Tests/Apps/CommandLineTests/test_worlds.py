@@ -3,7 +3,8 @@
 import json
 
 import pytest
-from support import grade, run, verdict, write
+from class_client import write_course
+from support import MINE, author, edit_yaml, grade, run, verdict, write
 
 WORLD = """base: minikube
 nodes: [main, {name: extra, labels: {disk: ssd}}]
@@ -61,14 +62,67 @@ def test_a_lesson_takes_an_exported_world():
         ("files: [{path: /, text: a}]", "needs a file name"),
         ("prompt: nowhere", "unknown machine nowhere"),
         ("files: [../outside]", "not found"),
-        ("commands: kubectl get podz", "setup command failed"),
-        ("objects: [{apiVersion: v1, kind: Pod, metadata: {name: a}}]", "cannot create Pod/a"),
     ],
 )
 def test_an_invalid_world(text, error):
     write("outside", "")
     result = run("sandbox", "--world", write("own/w.yaml", text), "-c", "true")
     assert result.returncode == 3 and error in result.stderr
+
+
+SERVICE = "{apiVersion: v1, kind: Service, metadata: {name: a}, spec: {ports: [{port: 80}], trafficDistribution: Near}}"
+FAILING_SETUPS = [
+    ("commands: kubectl get podz", "setup command failed"),
+    ("objects: [{apiVersion: v1, kind: Pod, metadata: {name: a}}]", "cannot create Pod/a"),
+    (f"objects: [{SERVICE}]", "Service/a has an invalid spec.trafficDistribution"),
+]
+
+
+@pytest.mark.parametrize(("text", "problem"), FAILING_SETUPS)
+def test_a_world_whose_setup_fails_opens_with_a_warning(text, problem):
+    result = run("sandbox", "--world", write("w.yaml", text), "--record", "a.cast", "-c", "kubectl get nodes")
+    assert result.returncode == 0 and problem in result.stderr and "node-1" in result.stdout
+    assert run("grade", "a.cast").returncode == 0
+    checked = run("check", "w.yaml")
+    assert checked.returncode == 1 and problem in checked.stdout
+    assert run("check", write("good.yaml", "nodes: 1")).returncode == 0
+
+
+@pytest.mark.parametrize("field", ["world", "before"])
+def test_a_lesson_whose_setup_fails_opens_with_a_warning(field):
+    author("intro one")
+    assert "setup failed" not in run("learn", "demo", *MINE, lines=[""]).stdout
+    changes = {
+        "world": lambda lesson: lesson["world"].update(lines=["kubectl get podz"]),
+        "before": lambda lesson: lesson["steps"][1].update(before=["kubectl get podz"]),
+    }
+    edit_yaml("mine/demo/lesson.yaml", changes[field])
+    shown = run("learn", "demo", *MINE, lines=[""]).stdout
+    assert shown.count("setup failed") == 1 and "podz" not in shown and "2/2" in shown
+    assert "setup command failed" in run("check", "mine").stdout
+
+
+def test_the_learners_own_change_causes_no_setup_warning():
+    author("intro one")
+    edit_yaml("mine/demo/lesson.yaml", lambda lesson: lesson["steps"][1].update(before=["kubectl create cm a"]))
+    assert "setup failed" not in run("learn", "demo", *MINE, lines=["kubectl create cm a", ""]).stdout
+
+
+def test_an_exam_task_whose_setup_fails_warns_once():
+    write_course()
+    edit_yaml("mine/exam.yaml", lambda bank: bank["tasks"][0].update(before=["kubectl get podz"]))
+    assert run("exam", *MINE, lines=["true", "true"]).stdout.count("setup failed") == 1
+
+
+@pytest.mark.parametrize(
+    ("world", "resolves"),
+    [("nodes: 1", True), ("machines: [{name: a}]", True), ("machines: [{name: a}]\ndns: false", False)],
+)
+def test_service_names_resolve_unless_a_world_turns_dns_off(world, resolves):
+    lines = ["kubectl run web --image=nginx --port=80 --expose", "kubectl exec web -- curl -s web.default"]
+    result = run("sandbox", "--world", write("w.yaml", world), "--record", "a.cast", lines=lines)
+    assert ("Welcome to nginx" in result.stdout) == resolves
+    assert grade("a.cast")[0]["screen"] == "same"
 
 
 def test_a_world_names_its_sources_and_reads_no_credentials(monkeypatch, tmp_path):

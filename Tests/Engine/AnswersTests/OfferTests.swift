@@ -28,14 +28,10 @@ import Testing
     #expect(reader(choices).offer(for: line) == ["b"])
   }
 
-  @Test func olderRulesKeepTheirReading() {
-    var asked = reader("Ignore it. | Delete it. | Take it over as a replica.")
+  @Test func aSynonymIsOnlyOffered() {
+    let asked = reader("Ignore it. | Delete it. | Take it over as a replica.")
     #expect(read("adopt it", asked) == nil)
     #expect(asked.offer(for: "adopt it") == ["c"])
-    asked.rules = .v070
-    #expect(read("adopt it", asked) == "c")
-    asked.rules = .v060
-    #expect(read("adopt it", asked) == nil)
   }
 
   @Test(arguments: ["kubectl delete pod web", "helm uninstall web", "on node-1 ls", "sleep 5"])

@@ -4,7 +4,6 @@ import LessonContent
 import Messages
 import PracticeSessions
 import Scenarios
-import Scoring
 import Testing
 
 /// The built-in questions: how answers to them are read, and what their choices give away.
@@ -24,19 +23,17 @@ import Testing
     let expected: String
     /// Nil when the line is not taken as an answer.
     let reading: String?
-    /// True for a right answer that only 0.7.0 credited.
-    let hasLostCredit: Bool
   }
 
   private func read(
-    _ line: String, _ asked: QuizQuestion, _ language: Language, _ rules: Rules = .current
+    _ line: String, _ asked: QuizQuestion, _ language: Language
   ) -> String? {
     guard case .question(let question) = asked.content else { return nil }
-    return asked.reader(for: question, in: language, rules: rules)
+    return asked.reader(for: question, in: language)
       .read(line: line, on: Self.console) { _ in false }.words?.joined(separator: " ")
   }
 
-  private func rows(_ name: String, by rules: Rules = .current) throws -> [Row] {
+  private func rows(_ name: String) throws -> [Row] {
     let text = try TextFixture("Tests/Tutor/LessonsTests/Scenarios/quiz-\(name).tsv").text()
     let lines: [String] = text.components(separatedBy: "\n")
     return try lines.filter { !$0.isEmpty && !$0.hasPrefix("#") }.map { row -> Row in
@@ -44,44 +41,28 @@ import Testing
       try #require(fields.count == 5)
       let asked = try #require(try Self.bank.get().first { $0.id == fields[0] })
       let language = try #require(Language(rawValue: fields[1]))
-      func reading(_ rules: Rules) throws -> String? {
+      func reading() throws -> String? {
         guard ["word", "list"].contains(asked.form) else {
-          return read(fields[4], asked, language, rules)
+          return read(fields[4], asked, language)
         }
         // The right word comes from the model.
-        var stage = PracticeContext(language: language)
-        stage.rules = rules
+        let stage = PracticeContext(language: language)
         var quiz = try Quiz(Self.practice.get(), asking: [asked.id], seed: 7, on: stage)
         quiz.submit(fields[4])
         return quiz.results.first.map { $0.score == 1_000 ? "right" : "wrong" }
       }
-      let current = try reading(rules)
-      return Row(
-        id: asked.id, line: fields[4], expected: fields[3], reading: current,
-        hasLostCredit: try fields[2] == "right" && current == nil && reading(.v070) != nil)
+      return Row(id: asked.id, line: fields[4], expected: fields[3], reading: try reading())
     }
-  }
-
-  @Test(arguments: ["held-out", "required", "traps"] + (TestRun.isFull ? ["tuning"] : []))
-  func noneIsMisreadAndRightAnswersKeepTheirCredit(_ name: String) throws {
-    let rows = try rows(name)
-    #expect(rows.count >= 10)
-    for row in rows {
-      let reading: String = row.reading ?? row.expected
-      #expect(reading == row.expected, "\(name) \(row.id): \(row.line) => \(row.reading ?? "")")
-    }
-    #expect(rows.filter(\.hasLostCredit).map(\.line) == [])
-    if name == "required" { #expect(rows.filter { $0.reading == nil }.map(\.line) == []) }
   }
 
   @Test(
-    arguments: [("held-out", 29), ("required", 0), ("traps", Int.max)]
-      + (TestRun.isFull ? [("tuning", 29)] : []))
-  func theFrozenReaderKeepsItsReadings(_ name: String, mostAskedAgain: Int) throws {
-    let rows = try rows(name, by: .v070)
+    arguments: [("held-out", 34), ("required", 0), ("traps", Int.max)]
+      + (TestRun.isFull ? [("tuning", 0)] : []))
+  func noneIsMisreadAndFewAreAskedAgain(_ name: String, mostAskedAgain: Int) throws {
+    let rows = try rows(name)
     #expect(rows.count >= 10)
     #expect(rows.filter { $0.reading ?? $0.expected != $0.expected }.map(\.line) == [])
-    #expect(rows.filter { $0.reading == nil }.count <= mostAskedAgain)
+    #expect(rows.count { $0.reading == nil } <= mostAskedAgain)
   }
 
   @Test(arguments: Language.allCases) func aChoiceIsNamedByItsText(_ language: Language) throws {

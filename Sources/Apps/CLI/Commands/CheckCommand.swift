@@ -20,8 +20,8 @@ struct CheckCommand: ParsableCommand {
 
   @Argument(
     help: .localized(
-      "Lessons (ID, number, folder or file), question or exam task IDs, assignment files, 'practice' for all questions and tasks, or 'docs' for the examples of docs (default: everything).",
-      "课程（ID、编号、目录或文件）、题目或考试任务的 ID、作业文件；practice 表示所有题目和任务，docs 表示 docs 命令的示例（默认检查全部）。"))
+      "Lessons (ID, number, folder or file), question or exam task IDs, assignment or world files, 'practice' for all questions and tasks, or 'docs' for the examples of docs (default: everything).",
+      "课程（ID、编号、目录或文件）、题目或考试任务的 ID、作业文件、环境文件；practice 表示所有题目和任务，docs 表示 docs 命令的示例（默认检查全部）。"))
   var names: [String] = []
   @Option(
     help: .localized(
@@ -60,7 +60,9 @@ struct CheckCommand: ParsableCommand {
     var status: Int32 = 0
     var targets: [ParallelCheck.Target] = []
     if names.isEmpty { targets = try self.targets(in: CourseFiles.folder(lessons), &status) }
-    let assignments: [String] = names.flatMap(AssignmentCheck.files)
+    let worlds: [String] = names.filter(WorldCheck.isWorld)
+    for world in worlds { status = max(status, try WorldCheck.run(world)) }
+    let assignments: [String] = names.filter { !worlds.contains($0) }.flatMap(AssignmentCheck.files)
     status = max(status, AssignmentCheck(lessons: lessons).run(assignments))
     let names: [String] = names.filter { AssignmentCheck.files(named: $0).isEmpty }
     let paths = try names.map { try CourseFolder.path(named: $0, lessons: lessons) }

@@ -36,8 +36,8 @@ struct SandboxCommand: ParsableCommand {
       "使用指定节点数（1 到 5000）的集群，取代 --world。")) var nodes: Int?
   @Option(
     help: .localized(
-      "Kubernetes release to simulate, from \(Release.defaultRelease.name) to \(Release.newest.name). Default: the world file's, else \(Release.newest.name) on a terminal and \(Release.defaultRelease.name) in scripts.",
-      "要模拟的 Kubernetes 版本，从 \(Release.defaultRelease.name) 到 \(Release.newest.name)。默认使用环境文件的版本；没有环境文件时，终端中为 \(Release.newest.name)，脚本中为 \(Release.defaultRelease.name)。",
+      "Kubernetes release to simulate, from \(Release.defaultRelease.name) to \(Release.newest.name). Default: the world file's, else \(Release.newest.name).",
+      "要模拟的 Kubernetes 版本，从 \(Release.defaultRelease.name) 到 \(Release.newest.name)。默认使用环境文件的版本；没有环境文件时，为 \(Release.newest.name)。",
       valueName: "1.N")) var kubernetes: String?
   @Option(help: .localized("Random seed.", "随机种子。")) var seed: UInt64?
   @Option(help: .record) var record: String?
@@ -85,6 +85,9 @@ struct SandboxCommand: ParsableCommand {
       start, SessionFactory(lessons: nil), profile, progress: isSaved || resume ? progress : nil,
       record: record)
     let driver = try resume ? resumeSandbox(opener, language) : opener.begin().driver
+    for problem in world.content.objectProblems + driver.session.console.findings.setupProblems {
+      CLIMessages.warn(Text("the world's setup is incomplete: \(problem)", "环境准备不完整：\(problem)"))
+    }
     driver.frontEnd.viewFeed.show(driver.session)
     if json { throw ExitError(status: JSONLines.run(lines, driver)) }
     if lines.isEmpty {
@@ -157,7 +160,7 @@ struct SandboxCommand: ParsableCommand {
   /// Returns the world that `--world`, `--nodes`, `--kubernetes` and `--seed` describe.
   private func chosenWorld(isInteractive: Bool) throws -> Admitted<LessonStart> {
     var start = Admitted<LessonStart>(builtIn: .standard)
-    var release: Release = isInteractive ? .newest : .defaultRelease
+    var release: Release = .newest
     if let world {
       if let known = Worlds.named(world) {
         start = Admitted(builtIn: known)

@@ -294,7 +294,7 @@ descriptions:
     needs: The IDs of prerequisite lessons, which the tutor recommends.
     scene: The default scene of the lesson's steps in the browser.
     kubernetes: The default Kubernetes release of the lesson's worlds.
-    hostedDNS: &hostedDNS "`true` gives worlds without CoreDNS a DNS server at 10.96.0.10, which has no Pods or Service in the cluster."
+    hostedDNS: &hostedDNS "Worlds without CoreDNS get a DNS server at 10.96.0.10, which has no Pods or Service in the cluster. `false` leaves them without DNS."
     guards: &guards >-
       `true` turns on the shared guards, which reject a solution that does not last, grants too much or breaks something else.
     unusedFiles: &unusedFiles Files that nothing loads and that `kubestep check` must not warn about. `*` is a wildcard.
@@ -450,7 +450,7 @@ descriptions:
     cluster.controlPlane: The machine whose static Pods run the control plane.
     cluster.etcdMembers: "The number of etcd members: 1, 3, 5 or 7."
     cluster.cloud: *cloud
-    cluster.hostedDNS: "`true` provides a DNS server at 10.96.0.10, which has no Pods or Service in the cluster."
+    cluster.hostedDNS: "`true` provides a DNS server at 10.96.0.10, which has no Pods or Service in the cluster. It is the default without `controlPlane`."
     clock: The simulated clock, in a world with `machines`.
     clock.age: "The cluster's age in seconds. Default: 10."
     network: Builds the flannel lab instead of a cluster. The lab ignores `machines`, `docker` and `objects`.
@@ -572,8 +572,8 @@ descriptions:
     lesson: The ID of the lesson that the file's questions belong to.
     topic: An exam topic, which only a file of exam tasks needs.
     onRequest: >-
-      `true` if a quiz draws the file's questions only when it names them or their lesson, or when they are due for review. A new lesson
-      then changes no seeded quiz and no assignment.
+      `true` if a quiz draws the file's questions only when it names them or their lesson, or when they are due for review. Adding the
+      file then changes no seeded quiz and no assignment.
     worlds: &worlds Shared worlds, keyed by the names that this file uses in `world`.
     questions: The quiz questions.
   question:
@@ -732,7 +732,7 @@ descriptions:
     claims: A list of the IDs of related claims in `claims.yaml`.
     ask: *ask
     answer: A sample answer, in Markdown.
-    points: The key points of a good answer, in Markdown. A point's `keywords` are used only to replay transcripts from kubestep 0.5.0.
+    points: The key points of a good answer, in Markdown. A point's `keywords` are ignored.
     next: An open follow-up that is not scored.
     next.ask: &followUp The follow-up question, in Markdown.
     next.answer: A sample answer to the follow-up, in Markdown.

@@ -19,7 +19,7 @@ package struct Reproduction {
   let addedSteps: [String]
   /// True if the replay confirms the recorded score.
   let isConfirmed: Bool
-  /// The first input whose result differs or, failing that, the first exam command whose output does.
+  /// The first input that differs in a way that can explain another score.
   let divergence: Divergence?
   /// The lines that the course leads every student to type, which are no evidence of copying.
   private(set) var invitations = Invitations()
@@ -134,15 +134,21 @@ package struct Reproduction {
     guard transcript.isCheckedByScreens else {
       let hasProvisionalPoints: Bool =
         transcript.provisionalItems.map(self.items.hasSamePoints) ?? true
-      divergence = replay.resultDivergence ?? replay.commandDivergence
+      divergence = replay.divergenceWithoutProse
       isConfirmed = part.range.isEmpty || hasRecordedPoints && hasProvisionalPoints
       return
     }
     // An archived revision has no prose to compare with.
     divergence =
       edition.revision == nil
-      ? replay.divergence : replay.resultDivergence ?? replay.commandDivergence
+      ? replay.divergence : replay.divergenceWithoutProse
     isConfirmed = hasRecordedPoints && !isHeadless && divergence == nil
+  }
+}
+
+extension Replay {
+  fileprivate var divergenceWithoutProse: Divergence? {
+    [resultDivergence, commandDivergence].compactMap(\.self).min { $0.number < $1.number }
   }
 }
 

@@ -125,7 +125,6 @@ extension FuzzTarget {
     let world = WorldSetup.numbered(1)
     let start = SessionStart(kind: "sandbox", setup: ["world": world.tree])
     var session: any Session = LessonStart(world).sandbox(SessionSettings(), isManual: false)
-      .console
     var (recorder, lines) = Recorder.begin(CastHeader(), start, at: 0)
     for line in ["kubectl get pods", "kubectl create deployment a --image=nginx", "sleep 1"] {
       lines += recorder.play(line, &session, at: 10)

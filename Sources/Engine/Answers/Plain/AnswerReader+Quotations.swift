@@ -4,12 +4,12 @@ extension AnswerReader {
   /// The answer in a line that has only the texts of choices, their letters and separators.
   func quotedAnswer(in line: String) -> [String]? {
     guard
-      [.choice, .choices, .order].contains(form) || form == .match && !isFrozen && subject != nil
+      [.choice, .choices, .order].contains(form) || form == .match && subject != nil
     else { return nil }
     let texts: [(letter: String, text: String)] = zip(
       letters,
       subject?.choices
-        ?? wordings.indices.map { isFrozen ? [wordings[$0]] : self.texts(ofChoice: $0) }
+        ?? wordings.indices.map(self.texts(ofChoice:))
     )
     .flatMap { letter, texts in texts.map { (letter, Self.quotable($0)) } }
     .filter { !$0.text.isEmpty && !letters.contains($0.text) }

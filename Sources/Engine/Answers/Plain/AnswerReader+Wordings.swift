@@ -3,7 +3,6 @@
 extension AnswerReader {
   /// The letter of the choice that a clause names.
   func letter(in phrase: Phrase) -> String? {
-    if isFrozen, let letter = letter(quotedBy: phrase) { return letter }
     let first = phrase.words.first ?? ""
     let rest = Phrase(tokens: phrase.words.dropFirst())
     if letters.contains(first), letter(quotedBy: rest) == first { return first }
@@ -15,7 +14,6 @@ extension AnswerReader {
       }
       if let letter = letter(replying: core, in: phrase) ?? letter(counted: core) { return letter }
     }
-    if isFrozen, let letter = cores.lazy.compactMap(letter(mentioning:)).first { return letter }
     // A letter followed by a quotation, as in `b it runs`. The article in `a pod` is not a letter.
     return first != "a" && isQuotation(rest, of: first) ? first : nil
   }
@@ -124,7 +122,7 @@ extension AnswerReader {
   /// The letter of the choice at a position such as `second` or `第二个`. A bare number is a
   /// position only if no choice states a number.
   private func letter(counted core: Phrase) -> String? {
-    guard isFrozen || !mayDescribeChoice(core) else { return nil }
+    guard !mayDescribeChoice(core) else { return nil }
     var words = core.words
     if words.count > 1, ["one", "choice", "answer", "个", "条", "种"].contains(words.last) {
       guard words[0] == "第" || !words[0].hasHan && Int(words[0]) == nil || words[0] == "最" else {

@@ -14,9 +14,6 @@ package enum Thesaurus {
   /// True for a concept that can be the subject of a statement.
   static func isThing(_ term: String) -> Bool { nouns.contains(term) && !weak.contains(term) }
 
-  /// Concepts that can reverse a statement, so an interpretation must account for them.
-  static let verdicts: [String] = Vocabulary.words("verdicts")
-
   /// Concepts that are too common to tell choices apart.
   static let weak: [String] = ["pod", "keep", "get", "all", "work", "new", "container", "kubectl"]
 

@@ -11,8 +11,6 @@ package enum Vocabulary {
   static let alternatives: PhraseList = list("alternatives")
   static let qualifiers: PhraseList = list("qualifiers")
   package static let questions: PhraseList = list("questions")
-  static let subordinators: PhraseList = list("subordinators")
-  static let functionWords: PhraseList = list("functionWords")
   static let grammar: PhraseList = list("grammar")
   static let yes: PhraseList = list("yes")
   static let no: PhraseList = list("no")

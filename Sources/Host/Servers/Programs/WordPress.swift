@@ -8,7 +8,6 @@ struct WordPress: Sendable {
   private let isLegacy: Bool
   /// The image writes wp-config.php only if it is given a setting.
   private let isConfigured: Bool
-  private let checksLogin: Bool
 
   /// Nil if the image has no WordPress.
   init?(_ host: ServerHost) {
@@ -29,10 +28,7 @@ struct WordPress: Sendable {
       setting("PASSWORD")
       ?? (isLegacy ? "" : "example password")
     database = setting("NAME") ?? "wordpress"
-    checksLogin = host.isRealistic
-    isConfigured =
-      !host.isRealistic
-      || host.variables.keys.contains { $0.hasPrefix("WORDPRESS_") }
+    isConfigured = host.variables.keys.contains { $0.hasPrefix("WORDPRESS_") }
   }
 
   /// Returns nil for a path that Apache serves without WordPress.
@@ -71,9 +67,8 @@ struct WordPress: Sendable {
       text: creates ? "CREATE DATABASE IF NOT EXISTS `\(database)`" : "SELECT 1")
     guard
       case .bytes(let reply) = try host.ask(
-        String(parts.first ?? "localhost"), port, checksLogin ? login.bytes : [0])
+        String(parts.first ?? "localhost"), port, login.bytes)
     else { return false }
-    guard checksLogin else { return true }
     guard let result = MySQLMessage.answers(in: reply).first else { return false }
     if case .failure = result { return false }
     return true

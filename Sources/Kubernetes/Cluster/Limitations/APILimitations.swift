@@ -8,10 +8,8 @@ import Tree
 package enum APILimitations {
   package static let tables: [LimitationTable] = [
     kinds, customKinds, versions, allFields, NewerPodFields.table, annotations, gkeIngress,
-    BuiltInObjects.table, invalidValues,
+    BuiltInObjects.table,
   ]
-
-  static let invalidValues = LimitationTable("Validation in lessons", in: .api)
 
   /// The limitations that an object runs into.
   static func limitations(of record: any Record, _ type: any KindType, _ release: Release)

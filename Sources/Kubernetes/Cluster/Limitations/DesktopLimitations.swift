@@ -21,14 +21,14 @@ package enum DesktopLimitations {
     let isDump: Bool = items.contains {
       $0["status"]?.object?.isEmpty == false && $0["metadata"]?["ownerReferences"] != nil
     }
-    return isDump ? table["the state in a cluster's dump"] : nil
+    return isDump ? table["the state in a cluster's dump"]?.asDifference : nil
   }
 }
 
 extension World {
   /// Reports a note for a new object that is stored but has no effect in this world.
   mutating func reportDesktopDifference(of change: Change) {
-    guard switches.notesDifferences, change.old == nil else { return }
+    guard change.old == nil else { return }
     var note: Limitation?
     if change.new is Object<NetworkPolicy>, !AddOnLimitations.hasCalico(api) {
       note = DesktopLimitations.table["NetworkPolicy enforcement in this world"]
@@ -37,12 +37,12 @@ extension World {
     {
       note = DesktopLimitations.table["Traefik"]
     }
-    if let note { limitations.report(note) }
+    if let note { limitations.report(note.asDifference) }
   }
 
   /// Reports a refused connection from the workstation to a NodePort on its own loopback address.
   mutating func reportDesktopDifference(of request: SentRequest) {
-    guard switches.notesDifferences, request.place == .workstation,
+    guard request.place == .workstation,
       request.stages.address?.isLoopback == true, let port = request.stages.port,
       case .connection? = request.stages.failure
     else { return }
@@ -50,7 +50,7 @@ extension World {
       ($0 as? Object<Service>)?.spec.ports.contains { $0.nodePort == Int32(port) } == true
     }
     if isNodePort, let note = DesktopLimitations.table["a NodePort on localhost"] {
-      limitations.report(note)
+      limitations.report(note.asDifference)
     }
   }
 }

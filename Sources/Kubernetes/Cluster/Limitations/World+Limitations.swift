@@ -46,31 +46,14 @@ extension World {
     for index in index..<api.store.history.endIndex {
       let change = api.store.history[index]
       limitations.report(addedBy: change, api.types[change.kind], api.release, isGKE: isGKE)
-      if !switches.collectsOrphanedPods, change.old == nil,
-        let pod = change.new as? Object<Pod>, !pod.spec.nodeName.isEmpty,
-        api.store.get(Node.self, ObjectKey("", pod.spec.nodeName)) == nil,
-        let note = KubeletLimitations.orphanedPods["nodeName", shownAs: pod.spec.nodeName]
-      {
-        limitations.report(note)
-      }
       if let advice = change.new.flatMap({ BuiltInObjects.advice(aboutRoleOf: $0, api) }) {
         limitations.report(advice)
       }
-      reportInvalidValue(in: change)
       reportDesktopDifference(of: change)
       for limitation in AddOnLimitations.limitations(after: change, api) {
         limitations.report(limitation)
       }
     }
-  }
-
-  /// Reports a stored value that breaks the `ValueRules`. Only the sandbox refuses such values.
-  private mutating func reportInvalidValue(in change: Change) {
-    guard !switches.refusesInvalidValues, let record = change.new,
-      let first = api.invalidValues(in: record, api.types[change.kind]).entries.first,
-      let note = APILimitations.invalidValues["some invalid values", shownAs: first.field]
-    else { return }
-    limitations.report(note.asAdvice)
   }
 
   mutating func reportIngressLimitations(of change: Change) {

@@ -72,9 +72,9 @@ extension ProcessTable {
         number: numbers.take(for: worker.uid), parent: shim.number, user: 65535, command: "/pause",
         startedAt: since, memory: 1 << 19, target: target, isolation: sandboxIsolation(of: worker)),
     ]
-    // Static pods start first, so they get low PIDs, except in replays of older transcripts.
+    // Static pods start first, so they get low PIDs.
     let isEarly: Bool =
-      env.switches.hasShortStaticPIDs && env.kubelets[node]?.statics[worker.uid] != nil
+      env.kubelets[node]?.statics[worker.uid] != nil
     for container in worker.allContainers where container.hasProcesses {
       let place = ProcessContext.Place.container(node: node, pod: worker.uid, name: container.name)
       entries += table(

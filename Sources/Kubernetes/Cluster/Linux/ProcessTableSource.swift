@@ -7,7 +7,6 @@ protocol ProcessTableSource {
   var now: Instant { get }
   var processes: PagedArray<Process> { get }
   var kubelets: Kubelets { get }
-  var switches: Switches { get }
   var runtime: ContainerRuntime { get }
   var docker: DockerState { get }
   var faults: Faults { get }

@@ -53,8 +53,6 @@ extension World {
   /// that it waits for.
   package func poller(for pid: Int) -> Int? {
     let worker: Int = awaitedProcess(of: pid)
-    // The switch is off when a transcript from an earlier release is replayed.
-    guard processes[worker].context.switches.limitsPolling else { return nil }
     if processes[worker].poll != nil { return worker }
     let other: Int? =
       switch processes[worker].tape.pending {
@@ -98,7 +96,7 @@ extension World {
 
   /// Records the loop that a process polls in after a run. Typed input starts the count over.
   mutating func updatePoll(of pid: Int, in loop: RunningLoop?) {
-    guard let loop, processes[pid].context.switches.limitsPolling, processes[pid].inputPrompt == nil
+    guard let loop, processes[pid].inputPrompt == nil
     else {
       processes[pid].poll = nil
       return

@@ -34,9 +34,8 @@ extension System {
   /// Enters a loop, and skips to its last saved iteration. Returns nil if the loop cannot save its
   /// state, as when a replay must reproduce all of its output.
   package mutating func enterNestedLoop() -> NestedLoop? {
-    // Captured output, and the output of a part that a replay skips, cannot be restored. The switch
-    // is off when replaying a transcript's line that was ended at the step limit of a single run.
-    guard captured.isEmpty, printedInPart == nil, context.switches.savesIterations else {
+    // Captured output, and the output of a part that a replay skips, cannot be restored.
+    guard captured.isEmpty, printedInPart == nil else {
       return nil
     }
     nestedLoopCount += 1

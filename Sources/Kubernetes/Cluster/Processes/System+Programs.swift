@@ -11,8 +11,7 @@ extension System {
   /// Lets the cluster react to the line's earlier commands while a client starts. The delay is
   /// skipped if no event is due during it.
   package mutating func startClient() throws(Halt) {
-    // The switch is off when a transcript from an earlier release is replayed.
-    guard context.switches.hasRealisticDelays else { return }
+    guard !context.startsAtOnce else { return }
     let isDue: Bool =
       hasWaited && world.queue.nextInstant.map { $0 <= world.now + Self.startUpTime } ?? false
     if case .flag(true) = tape.perform(at: { .flag(isDue) }) { try sleep(Self.startUpTime) }

@@ -59,7 +59,6 @@ extension World: FaultEnvironment, SupervisorEnvironment {
     if isDown { return end(component) }
     if component == .controllerManager {
       controllers = ControllerManager(kinds: api.types.count)
-      controllers.switches = switches
       controllers.disabled = disabledControllers
     }
     if component == .cloudControllerManager, let cloud { createCloudManager(for: cloud) }

@@ -9,8 +9,7 @@ extension World {
   /// The static pod manifests that have no effect, because a later file defines the same pod differently.
   package func overriddenManifests(on node: String, of key: ObjectKey? = nil) -> [Reason] {
     let reader: StaticPodReader = staticPodReader(on: node)
-    // Only in the sandbox does a backup override a manifest, and not in replays from before 0.8.
-    guard switches.lastManifestWins, reader.paths.count > kubelets[node]?.statics.count ?? 0 else {
+    guard reader.paths.count > kubelets[node]?.statics.count ?? 0 else {
       return []
     }
     let manifests: [(name: String, pod: Object<Pod>)] = reader.paths.compactMap { path in

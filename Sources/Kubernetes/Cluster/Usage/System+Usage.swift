@@ -4,13 +4,6 @@ import Simulation
 import Tree
 
 extension System {
-  /// False while an older transcript replays, whose checks of an image's size must keep their results.
-  package mutating func countsPackageSizes() -> Bool {
-    let counts: Bool = world.switches.hasRealisticServers
-    if case .flag(let flag) = tape.perform(at: { .flag(counts) }) { return flag }
-    return counts
-  }
-
   /// Sets the process's memory usage in bytes and CPU usage in millicores, until it exits.
   package mutating func use(memory: Int64, cpu: Int64 = 0) throws(Halt) {
     _ = try perform(.use(memory: memory, cpu: cpu))

@@ -43,7 +43,7 @@ extension World: MonitoringEnvironment {
   /// Kills a container that exceeds its memory limit. Returns true if the container survives.
   @discardableResult
   package mutating func enforceMemoryLimit(at place: Place, cause: EventID) -> Bool {
-    guard switches.hasRealisticServers, let shortage = MemoryLimit.fit(place, &self) else {
+    guard let shortage = MemoryLimit.fit(place, &self) else {
       return true
     }
     return !killContainer(at: place, for: shortage, cause: cause)

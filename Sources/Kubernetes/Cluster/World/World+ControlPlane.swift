@@ -152,7 +152,7 @@ extension World: ControlPlaneEnvironment {
     {
       etcd.members[index].clientListeners = listeners.clients
     }
-    if part?.container == "kube-controller-manager", switches.needsPodNetwork {
+    if part?.container == "kube-controller-manager" {
       setAllocation(ofPodRanges: program.allocatesPodRanges)
     }
     // While a world is being built, a component is elected before its container starts.

@@ -40,8 +40,7 @@ extension World {
     for frame in out.frames { network?.frames.append(frame) }
     if !out.drops.isEmpty, network?.isObserved == true { network?.drops += out.drops }
     for drop in out.drops { record(.packetDropped(drop)) }
-    // The switch is off when a transcript from an earlier release is replayed.
-    for edit in out.edits where switches.recordsNetworkEdits { record(.networkEdited(edit)) }
+    for edit in out.edits { record(.networkEdited(edit)) }
     if network?.firstServer == nil { network?.firstServer = out.served.first }
     // `questions` are requests that reached a port whose server is simulated outside the fabric.
     for request in out.questions { serve(request, cause: cause) }

@@ -13,13 +13,6 @@ extension World {
   package mutating func start(_ process: Process, cause: EventID? = nil) -> Int {
     // Outside input invalidates the results that a long program has computed ahead of time.
     if cause == nil { discardForecast() }
-    // A typed line brings its session's switches, which select the behavior for graded sessions
-    // and for replays of older transcripts.
-    if process.role == .typed, switches != process.context.switches {
-      switches = process.context.switches
-      controllers.switches = switches
-      api.refusesInvalidValues = switches.refusesInvalidValues
-    }
     let place = process.context.place
     let session = process.role == .container ? freshSession(at: place) : session(at: place)
     return start(process, in: session, cause: cause)

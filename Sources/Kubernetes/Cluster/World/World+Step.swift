@@ -245,7 +245,7 @@ extension World {
       if faults.isDown(component) {
         kubelets.recordExitWhileDown(wake, node: node, &effects)
       } else {
-        kubelets.wake(wake, node: node, registry, switches, &effects)
+        kubelets.wake(wake, node: node, registry, &effects)
       }
     case .flanneld(let node): return flanneldWakes(wake, on: node, cause: effects.event)
     case .controller: controllerWakes(wake, &effects)

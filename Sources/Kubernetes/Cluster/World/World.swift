@@ -66,9 +66,6 @@ package struct World: Sendable {
   /// Counts the actions of processes that are not reads, such as writing a file or starting,
   /// signaling or feeding another process.
   package internal(set) var sideEffectCount = 0
-  /// The rule switches of the last typed line. Older transcripts rely on simple servers while a
-  /// world's objects are created.
-  package internal(set) var switches = Switches(hasRealisticServers: false)
   /// The files that were written in the world.
   package var files = Disks() { didSet { changeCount += 1 } }
   /// The controllers that run in pods, the oldest first.

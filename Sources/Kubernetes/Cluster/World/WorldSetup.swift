@@ -67,6 +67,9 @@ package struct WorldSetup: Sendable {
     }
   }
 
+  /// True for a cluster whose control plane runs outside its nodes.
+  package var hasHiddenControlPlane: Bool { laboratory == nil && controlPlane.isEmpty }
+
   var usesHostedDNS: Bool {
     hostedDNS && !objects.contains { $0["metadata"]?["name"] == "kube-dns" }
   }

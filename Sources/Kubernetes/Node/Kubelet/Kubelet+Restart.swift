@@ -7,10 +7,10 @@ import Tree
 extension Kubelet {
   /// Restarts the kubelet, which announces itself and reconciles every pod with the runtime and the
   /// API server.
-  mutating func startAgain(_ switches: Switches, _ effects: inout Effects) {
+  mutating func startAgain(_ effects: inout Effects) {
     reads = [:]
     connection = KubeletConnection(hasStarted: true)
-    connection.defersMirrors = switches.defersMirrorPods
+    connection.defersMirrors = true
     for uid in workers.values.map(\.uid).sorted(by: { $0.precedes($1) }) {
       withWorker(uid) { $0.recover(&$1, &effects) }
     }

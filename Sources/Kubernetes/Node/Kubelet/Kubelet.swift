@@ -111,8 +111,8 @@ package struct Kubelet: Sendable {
 
   // MARK: Inputs
 
-  private mutating func start(_ switches: Switches, _ effects: inout Effects) {
-    if connection.hasStarted { return startAgain(switches, &effects) }
+  private mutating func start(_ effects: inout Effects) {
+    if connection.hasStarted { return startAgain(&effects) }
     connection.hasStarted = true
     watchPods(&effects)
     watchNode(&effects)
@@ -282,10 +282,10 @@ package struct Kubelet: Sendable {
   }
 
   mutating func wake(
-    _ wake: TimerReason, _ registry: ImageRegistry, _ switches: Switches, _ effects: inout Effects
+    _ wake: TimerReason, _ registry: ImageRegistry, _ effects: inout Effects
   ) {
     switch wake {
-    case .start: start(switches, &effects)
+    case .start: start(&effects)
     case .heartbeat:
       renewLease(&effects)
       syncNodeStatus(registry, &effects)

@@ -5,12 +5,10 @@ import Messages
 /// The limitation notes about node features that are not simulated.
 package enum KubeletLimitations {
   package static let tables: [LimitationTable] = [
-    volumes, storageDrivers, runtime, fields, flags, reboot, staticPods, orphanedPods,
+    volumes, storageDrivers, runtime, fields, flags, reboot,
   ]
 
   package static let reboot = LimitationTable("Reboots", in: .nodes)
-  package static let orphanedPods = LimitationTable("Orphaned pods outside the sandbox", in: .nodes)
-  package static let staticPods = LimitationTable("Static pods outside the sandbox", in: .nodes)
 
   private static let otherStorage = Text("$otherStorage", in: .nodes)
 

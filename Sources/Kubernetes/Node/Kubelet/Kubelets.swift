@@ -46,11 +46,11 @@ package struct Kubelets: Sendable {
   }
 
   package mutating func wake(
-    _ wake: TimerReason, node: String, _ registry: ImageRegistry, _ switches: Switches,
+    _ wake: TimerReason, node: String, _ registry: ImageRegistry,
     _ effects: inout Effects
   ) {
     guard let index = indexByNode[TextKey(node)] else { return }
-    all[index].wrappedValue.wake(wake, registry, switches, &effects)
+    all[index].wrappedValue.wake(wake, registry, &effects)
   }
 
   /// Records that a node's containerd has stopped or started. Its containers keep running.

@@ -11,7 +11,6 @@ import Store
 /// same event. They therefore take the environment `inout` and reach the runtime's state through it.
 package protocol RuntimeEnvironment {
   var runtime: ContainerRuntime { get set }
-  var switches: Switches { get }
   var files: Disks { get set }
   var now: Instant { get }
   var limitations: LimitationLog { get set }

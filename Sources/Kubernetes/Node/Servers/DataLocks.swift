@@ -4,21 +4,16 @@ import Servers
 /// The locks that database servers hold on folders which containers share.
 enum DataLocks {
   /// True if a server of this type must wait for a lock that a server in another container holds.
-  ///
-  /// If the `locksDatabaseFiles` switch is off, this reports a note and returns false instead.
   static func isLocked(
-    for type: any Server.Type, at place: ProcessContext.Place, _ env: inout some ServerEnvironment
+    for type: any Server.Type, at place: ProcessContext.Place, _ env: some ServerEnvironment
   ) -> Bool {
     guard let type = type as? any LockingServer.Type,
       let dataLocation = location(of: type.dataFolder, at: place, env)
     else { return false }
-    let isHeld: Bool = env.runtime.servers.contains { other, servers in
+    return env.runtime.servers.contains { other, servers in
       other != place && servers.contains { ($0.server as? any LockingServer)?.holdsLock == true }
         && location(of: type.dataFolder, at: other, env) == dataLocation
     }
-    guard isHeld, !env.switches.locksDatabaseFiles else { return isHeld }
-    if let note = ServerLimitations.dataLock { env.report(note, at: place, process: nil) }
-    return false
   }
 
   private static func location(

@@ -23,7 +23,7 @@ extension ServerRunner {
         answers: answers, env)
       host.bindings = running.bindings
       // True if a server in another container holds the lock on this server's data.
-      host.isDataLocked = DataLocks.isLocked(for: type(of: running.server), at: place, &env)
+      host.isDataLocked = DataLocks.isLocked(for: type(of: running.server), at: place, env)
       var status: Int32?
       do throws(ServerHalt) { try running.server.wake(&host) } catch {
         if case .waiting = error, let question = host.pendingRequest, answers.count < 100 {

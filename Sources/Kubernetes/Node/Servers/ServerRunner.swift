@@ -99,9 +99,8 @@ package enum ServerRunner {
         container, place, words, folder, variables: variables, answers: answers, env)
       host.canWait = canWait
       if let type = Servers.find(program) {
-        host.isDataLocked = DataLocks.isLocked(for: type, at: place, &env)
+        host.isDataLocked = DataLocks.isLocked(for: type, at: place, env)
       }
-      host.isRealistic = env.switches.hasRealisticServers
       host.isFromEntrypoint = container.hasScript && process == nil || line.followsScript
       do throws(ServerHalt) {
         let server: any Server

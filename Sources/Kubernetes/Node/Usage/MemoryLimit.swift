@@ -9,7 +9,7 @@ package enum MemoryLimit {
   package static func fit(_ place: Place, _ env: inout some UsageEnvironment) -> Shortage? {
     let limit: Int64 = ResourceUsage.memoryLimit(of: place, env)
     var used: Int64 = ResourceUsage.usage(of: place, env).memory
-    var servers: [RunningServer] = env.switches.hasRealisticServers ? env.servers(at: place) : []
+    var servers: [RunningServer] = env.servers(at: place)
     // This leaves room for a probe or a shell.
     let target: Int64 = limit - limit / 16
     for (index, server) in servers.enumerated() {

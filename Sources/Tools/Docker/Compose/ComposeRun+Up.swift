@@ -25,10 +25,7 @@ extension ComposeRun {
     try prepare(services, &docker)
     let before = try allContainers(&docker)
     try handleOrphans(among: before, &docker)
-    // A replay switch: transcripts from before servers took time to start keep the plain order.
-    if docker.system.context.switches.hasRealisticServers {
-      services = Self.startOrder(of: services)
-    }
+    services = Self.startOrder(of: services)
     for service in services {
       let isNamed = flags.positional.isEmpty || flags.positional.contains(service.name)
       let forces =

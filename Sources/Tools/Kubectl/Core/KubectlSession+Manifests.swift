@@ -66,9 +66,8 @@ extension KubectlSession {
   ) throws(Halt) -> (objects: [ManifestObject], problems: [Problem]) {
     var objects: [ManifestObject] = []
     var problems: [Problem] = []
-    // Newer releases read text that starts with `{` as YAML if it is not JSON. The switch can turn
-    // that off, so that an older transcript replays as it was recorded.
-    let fallsBack: Bool = release.has(.yamlFallback) && system.context.switches.allowsYAMLFallback
+    // Newer releases read text that starts with `{` as YAML if it is not JSON.
+    let fallsBack: Bool = release.has(.yamlFallback)
     for (source, text) in texts {
       let read = system.manifest(reading: text, fallsBackToYAML: fallsBack)
       for document in read.documents {
@@ -137,11 +136,7 @@ extension KubectlSession {
       return
     }
     if kind.hasSuffix("List"), let items = tree["items"]?.array {
-      // Outside lessons, a note tells the learner that the state in a `kubectl get` dump of a
-      // cluster is not simulated.
-      if system.context.switches.notesDifferences {
-        system.report(DesktopLimitations.limitation(ofList: items))
-      }
+      system.report(DesktopLimitations.limitation(ofList: items))
       for item in items {
         let itemLayers: [ManifestLayer] = layers.prefix(1).map {
           ManifestLayer(.definition, file: $0.file, text: $0.text, tree: item)

@@ -141,7 +141,7 @@ extension System {
   /// The path of a program that a package installed on this node; nil for any other program, and on
   /// anything but a node.
   mutating func packagedPath(of name: String) -> String? {
-    guard case .host = context.place, context.switches.checksProgramPaths,
+    guard case .host = context.place,
       Self.nodePrograms.contains(name)
     else { return nil }
     let path: String = "/usr/bin/" + name

@@ -27,7 +27,7 @@ extension ShellInterpreter {
 
   /// True for `k` on a machine that has no file of that name.
   func isKubectlShortcut(_ name: String, _ system: inout System) -> Bool {
-    (name == "k" || name == "/usr/local/bin/k") && system.context.switches.hasKubectlShortcut
+    (name == "k" || name == "/usr/local/bin/k")
       && !isInContainer(system) && system.executable("k") == nil
   }
 

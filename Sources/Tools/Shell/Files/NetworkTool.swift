@@ -49,7 +49,7 @@ struct NetworkTool: Command {
       input = try Self.trusted([], &system)
     }
     // If the download's file exists, GNU wget picks a new name and BusyBox's refuses.
-    if name == "wget", system.context.switches.keepsDownloads,
+    if name == "wget",
       let file = HostTools.wgetFile(arguments),
       system.realPath(file) != nil
     {

@@ -58,7 +58,7 @@ struct NodePackages: ImageSpecificCommand {
       guard let script = words.first else { throw .exit(1, "\(name): which script?") }
       return try self.script(script, isYarn, &system)
     case "cache":
-      guard ["clean", "clear", "rm"].contains(words.first), system.countsPackageSizes() else {
+      guard ["clean", "clear", "rm"].contains(words.first) else {
         return 0
       }
       guard isYarn || flags.contains("--force") || flags.contains("-f") else {

@@ -18,7 +18,7 @@ struct Awk: IncrementalCommand {
     guard let text = options.operands.first else {
       throw .exit(2, "usage: awk [-F fs][-v var=value] 'prog' [file ...]")
     }
-    var parser = AwkParser(text, hasArrays: system.context.switches.hasAwkArrays)
+    var parser = AwkParser(text)
     defer { if let feature = parser.unsupportedFeature { system.note("awk " + feature) } }
     let rules = try parser.rules()
     var run = AwkInterpreter(rules, separator: options["F"], system.effort)

@@ -11,7 +11,6 @@ struct AwkParser {
   }
 
   private let text: [Unicode.Scalar]
-  private let hasArrays: Bool
   private var position = 0
   private var token = Token.end
   /// True when a slash begins a regular expression here.
@@ -20,8 +19,7 @@ struct AwkParser {
   /// True in the arguments of `print`, where `>` is a redirection and not a comparison.
   private var isPrinting = false
 
-  init(_ text: String, hasArrays: Bool) {
-    self.hasArrays = hasArrays
+  init(_ text: String) {
     self.text = Array(text.unicodeScalars)
     advance()
   }
@@ -359,9 +357,6 @@ struct AwkParser {
       try expect(")")
       return inner
     case .name(let name):
-      if !hasArrays, name == "split" || token == .symbol("[") {
-        throw unsupported(name == "split" ? name : name + "[…]")
-      }
       if consume("[") {
         let key: AwkExpression = try expression()
         guard name != "ENVIRON", name != "ARGV", consume("]") else {

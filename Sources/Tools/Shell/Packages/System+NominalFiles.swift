@@ -3,9 +3,9 @@ import Files
 
 // Nominal files, which give a container's packages and caches a size without storing the bytes.
 extension System {
-  /// Does nothing on a machine, in an older transcript, or if the file exists or cannot be written.
+  /// Does nothing on a machine, or if the file exists or cannot be written.
   mutating func addNominalFile(_ path: String, kilobytes: Int, text: String = "") {
-    guard case .container = context.place, countsPackageSizes(), simulatedFile(path)?.isFile != true
+    guard case .container = context.place, simulatedFile(path)?.isFile != true
     else {
       return
     }

@@ -1,6 +1,5 @@
 import Cluster
 import Messages
-import Scoring
 import Shell
 
 extension Console {
@@ -11,7 +10,7 @@ extension Console {
   package func has(command word: String) -> Bool {
     let memory: ShellSession = world.shellSession(at: promptPlace)
     return Verbs.words.contains(word) || memory.aliases[word] != nil
-      || memory.functions[word] != nil || settings.rules.hasProgram(word)
+      || memory.functions[word] != nil || Console.isProgram(word)
   }
 
   /// True when a line that begins with this word is meant for a program or the debugger, even if misspelled.
@@ -33,7 +32,7 @@ extension Console {
   /// Expands the shortcut `k` wherever it is a command name. Only the first 20 words `k` are
   /// tested.
   package func expandingShortcut(in line: String) -> String {
-    guard settings.rules.hasKubectlShortcut, line.utf8.count <= PartialLine.maximumLength else {
+    guard line.utf8.count <= PartialLine.maximumLength else {
       return line
     }
     let memory: ShellSession = world.shellSession(at: promptPlace)
@@ -54,10 +53,6 @@ extension Console {
     }
     return result
   }
-}
 
-extension Rules {
-  func hasProgram(_ name: String) -> Bool {
-    name == "k" ? hasKubectlShortcut : Console.shell.names.contains(name)
-  }
+  static func isProgram(_ name: String) -> Bool { name == "k" || shell.names.contains(name) }
 }

@@ -77,7 +77,7 @@ struct Completer {
       hasAttachedValue = true
     }
     switch program {
-    case "k" where console.settings.rules.hasKubectlShortcut, "kubectl": return kubectl(words)
+    case "k", "kubectl": return kubectl(words)
     case "helm": return helm(words)
     case "docker-compose": return client("docker", ["compose"] + words)
     case "crictl", "docker", "etcdctl", "etcdutl", "gcloud", "kubeadm", "minikube":
@@ -123,7 +123,7 @@ struct Completer {
       let builtins: [String] = ["cd", "exit", "export"]
       return (names.filter(Console.shell.hasContainerProgram) + builtins).suggested()
     }
-    let shortcut: [Suggestion] = console.settings.rules.hasKubectlShortcut ? [("k", "kubectl")] : []
+    let shortcut: [Suggestion] = [("k", "kubectl")]
     let aliases: [Suggestion] = session.aliases.keys.map { ($0, session.aliases[$0] ?? "") }
     return aliases + (names + session.functions.keys).suggested() + shortcut
   }

@@ -18,6 +18,7 @@ struct Notes: Sendable {
 extension Console {
   /// Queues a note to follow the line's output, unless one on the same subject was already shown.
   mutating func report(_ limitation: Limitation) {
+    guard settings.notesDifferences || !limitation.isDifference else { return }
     if running.notes.shown.report(limitation) {
       running.notes.pending.append(limitation)
     }

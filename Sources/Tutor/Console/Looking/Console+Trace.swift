@@ -33,7 +33,7 @@ extension Console {
     case "exit" where words.count == 1 && !walk.isStartedByLesson: leaveTrace()
     case let first?:
       // Listing another packet's frames is read-only too.
-      if let verb = Verbs.find(first, words, rules: settings.rules), !verb.onlyLooks,
+      if let verb = Verbs.find(first, words), !verb.onlyLooks,
         !words.contains("--list")
       {
         leaveTrace()

@@ -1,6 +1,5 @@
 import Inspection
 import Messages
-import Scoring
 import Snapshots
 import Why
 
@@ -41,13 +40,13 @@ package enum Verbs {
 
   /// The verb that a line runs, if any. Where a verb shares its name with a Linux command, the
   /// arguments decide.
-  package static func find(_ name: String, _ words: [String], rules: Rules = .current) -> (
+  package static func find(_ name: String, _ words: [String]) -> (
     any ConsoleVerb
   )? {
     guard let verb = all.first(where: { $0.names.contains(name) }) else { return nil }
     switch name {
     // `watch kubectl get pods` repeats a command, as Unix does; `diff a b` compares files.
-    case "watch" where words.count > 1 && isProgram(words[1], rules): return nil
+    case "watch" where words.count > 1 && isProgram(words[1]): return nil
     case "diff" where words.count > 2: return nil
     // The shell runs `history` when it is part of a list, such as `history -c; ls`.
     case "history"
@@ -59,9 +58,9 @@ package enum Verbs {
   }
 
   /// True when `watch` is followed by a command or its own options, not by an object.
-  private static func isProgram(_ word: String, _ rules: Rules) -> Bool {
+  private static func isProgram(_ word: String) -> Bool {
     let name = String(word.drop { "'\"".contains($0) })
-    return word.hasPrefix("-") || rules.hasProgram(name)
+    return word.hasPrefix("-") || Console.isProgram(name)
   }
 
   /// The names and abbreviations of all verbs.

@@ -42,9 +42,8 @@ package struct Judgment: Sendable {
     _ cache: inout Check.OutputCache
   ) {
     var scene: Check.Scene = scene
-    // A goal whose check needs an unsimulated feature neither passes nor fails, except in replays
-    // of transcripts from before 0.9.0.
-    scene.findsLimitations = scene.console.settings.rules.holdsUncheckedTasks
+    // A goal whose check needs an unsimulated feature neither passes nor fails.
+    scene.findsLimitations = true
     self.scene = scene
     self.goals = goals
     for (index, checks) in goals.enumerated() {
@@ -67,10 +66,7 @@ package struct Judgment: Sendable {
   package init(of script: ScriptResult, in scene: Check.Scene) {
     self.scene = scene
     goals = [[]]
-    // Replays of transcripts from before 0.9.0 use only the exit code.
-    if scene.console.settings.rules.holdsUncheckedTasks {
-      limitations[0] = script.limitations.first { $0.mistake == nil }
-    }
+    limitations[0] = script.limitations.first { $0.mistake == nil }
     met = [script.exit == 0 && limitations.isEmpty]
   }
 

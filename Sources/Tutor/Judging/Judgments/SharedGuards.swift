@@ -19,7 +19,7 @@ package struct GuardViolation: Hashable, Sendable {
 /// only when there is a violation to excuse, and at most once.
 ///
 /// The `guards` field in a course's files turns the guards on. An archived revision of a lesson
-/// therefore keeps its verdicts without an entry in `Rules`.
+/// therefore keeps its verdicts.
 ///
 /// There are three guards: the result survives the replacement of pods, nobody gains extra
 /// permissions, and other objects stay healthy. A `GuardTrial` is a copy of a final state in which

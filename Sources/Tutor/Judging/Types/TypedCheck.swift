@@ -21,12 +21,8 @@ struct TypedCheck: CheckType {
   var text: String? { "typed \(pattern)" }
 
   func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    // Lines that are continued with a backslash are joined. `laysOutCommands` is false only in
-    // replays of transcripts from before 0.8.0, which must keep their grades.
-    let joinsLines: Bool = scene.console.settings.rules.laysOutCommands
-    // The second form expands `k` to `kubectl`, and does not join lines.
-    return (joinsLines ? scene.lastLine.withoutContinuations : scene.lastLine).squeezed.isLike(
-      pattern)
+    // The second form expands `k` to `kubectl`, and does not join continued lines.
+    scene.lastLine.withoutContinuations.squeezed.isLike(pattern)
       || scene.console.expandingShortcut(in: scene.lastLine).squeezed.isLike(pattern)
   }
 

@@ -15,12 +15,14 @@ extension LessonFiles {
     return try? DataFile("course.yaml", text: text).root
   }
 
+  var turnsOffDNS: Bool { courseRoot?.value["hostedDNS"] == false }
+
   /// These files with the defaults of a `lesson.yaml` or `practice.yaml`, or else the course's.
   func inheritingDefaults(of root: Entry) throws(LessonProblem) -> LessonFiles {
     var files: LessonFiles = self
     let course: Entry? = courseRoot
     files.releaseName = try (root.release() ?? (try? course?.release()))?.name
-    files.hostedDNS = try root["hostedDNS"]?.flag() ?? (course?.value["hostedDNS"] == true)
+    files.hostedDNS = try root["hostedDNS"]?.flag() ?? (course?.value["hostedDNS"] != false)
     files.isGuarded = try root["guards"]?.flag() ?? (course?.value["guards"] == true)
     files.guardsSettings = try root["guardSettings"]?.flag() ?? false
     return files

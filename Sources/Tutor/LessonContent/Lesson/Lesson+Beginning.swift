@@ -3,7 +3,6 @@ import Console
 import CourseFormat
 import Judging
 import Messages
-import Scoring
 import Snapshots
 import Timeline
 import Tree
@@ -15,21 +14,23 @@ import Tree
 extension LessonStart {
   /// A console with the world set up, and a new timeline so that the setup cannot be rewound.
   package func console(seed: UInt64, _ language: Language) -> Console {
-    var console = built(seed: seed, language).console
+    var console = built(seed: seed, language)
     console.timeline = Timeline(console.world)
     console.settings.readsTakeNoTime = true
     return console
   }
 
-  /// A message for each object that the API server rejected and each setup command that failed.
-  package func setUpProblems(seed: UInt64) -> [String] { built(seed: seed, .english).problems }
+  /// A message for each invalid or missing object, and each setup command that failed.
+  package func setUpProblems(seed: UInt64) -> [String] {
+    built(seed: seed, .english).findings.setupProblems
+  }
 
   /// Caches the world both before and after its commands, because many tasks differ only in those.
-  private func built(seed: UInt64, _ language: Language) -> WorldCache.Built {
+  private func built(seed: UInt64, _ language: Language) -> Console {
     cachedWorld(seed, lines, language) {
       var built = cachedWorld(seed, [], .english) { builtWithoutLines(seed: seed) }
-      built.console.language = language
-      built.problems += built.console.prepare(with: lines)
+      built.language = language
+      built.prepare(with: lines)
       return built
     }
   }
@@ -40,25 +41,30 @@ extension LessonStart {
     console.settings.homeHost = promptHost
     console.returnHome()
     console.place(files: files)
+    console.findings.setupProblems = problems(withObjectsIn: console)
     return console
   }
 
-  private func builtWithoutLines(seed: UInt64) -> WorldCache.Built {
+  private func builtWithoutLines(seed: UInt64) -> Console {
     var setup = setup
     setup.seed = seed
-    let console: Console = emptyConsole(setup)
-    return WorldCache.Built(console: console, problems: rejections(in: console))
+    return emptyConsole(setup)
   }
 
-  func rejections(in console: Console) -> [String] {
-    objects.map { "\($0.kind)/\($0.name)" }.filter { console.record($0) == nil }
-      .map { "cannot create \($0): the API server rejected it" }
+  /// A world's objects are stored even with values that the API server refuses from a user.
+  private func problems(withObjectsIn console: Console) -> [String] {
+    objects.map { "\($0.kind)/\($0.name)" }.compactMap { name in
+      guard let record = console.record(name) else {
+        return "cannot create \(name): the API server rejected it, or the cluster deleted it"
+      }
+      return console.world.api.firstInvalidField(of: record).map { "\(name) has an invalid \($0)" }
+    }
   }
 
   fileprivate func cachedWorld(
     _ seed: UInt64, _ lines: [String], _ language: Language, stepsTaken: [Value] = [],
-    build: () -> WorldCache.Built
-  ) -> WorldCache.Built {
+    build: () -> Console
+  ) -> Console {
     guard case (let cache, var key)? = cached else { return build() }
     key.seed = seed
     key.lines = lines
@@ -69,33 +75,26 @@ extension LessonStart {
 }
 
 extension Console {
-  /// Runs the lines that set up a world, and returns a problem for each one that fails.
-  @discardableResult
-  package mutating func prepare(with lines: [String]) -> [String] {
+  /// Runs the lines that set up a world, and adds each one that fails to `setupProblems`.
+  package mutating func prepare(with lines: [String]) {
     timeline.reduceCheckpoints()
     // `history` must not reveal the fault that these lines cause.
-    let rules: Rules = settings.rules
     let history: [String] = typed
-    defer {
-      settings.rules = rules
-      typed = history
-      findings.fetched = []
+    for line in lines {
+      let outcome = run(line) { (nil, "there is no file \($0)") }
+      guard outcome.exit != 0 else { continue }
+      findings.setupProblems.append("setup command failed: \(line): \(outcome.err.trimmed)")
     }
-    return lines.compactMap { line in
-      // Transcripts from past releases contain the generated names of these worlds' pods. To keep
-      // those names, a line runs under the rules of 0.6.0, and under the current rules only if that
-      // fails.
-      let before: Console = self
-      settings.rules = .v060
-      var outcome = run(line) { (nil, "there is no file \($0)") }
-      if outcome.exit != 0 {
-        self = before
-        settings.rules = .current
-        outcome = run(line) { (nil, "there is no file \($0)") }
-      }
-      return outcome.exit == 0 ? nil : "setup command failed: \(line): \(outcome.err.trimmed)"
-    }
+    typed = history
+    findings.fetched = []
   }
+}
+
+extension Text {
+  /// It names no command, which could give away a task's fault.
+  package static let incompleteSetup = Text(
+    "Part of this cluster's setup failed, so the task may not work. `kubestep check` tells the author why.",
+    "集群的准备工作有一部分失败，任务可能无法完成。作者可以用 `kubestep check` 查看原因。")
 }
 
 extension Step {
@@ -135,8 +134,9 @@ extension Lesson {
           var next: Console = steps[index].setUp(current)
           _ = steps[index].scripts.run(in: &next)
           next.type(steps[index].lines)
-          return WorldCache.Built(console: next, problems: [])
-        }.console
+          next.findings.setupProblems = []
+          return next
+        }
     }
     return current
   }

@@ -40,24 +40,19 @@ extension Lesson {
       // Decoding this file separately reports its errors with its own name and line numbers.
       _ = try LessonStart(DataFile(additions, in: files).root, folder: folder, files)
     }
-    var start = try LessonStart(world, folder: folder, files)
-    start.addDNS(ifNeededBy: Self.steps(entries, inWorldOf: nil), in: world)
+    let start = try LessonStart(world, folder: folder, files)
     self.start = start
     scene = try root["scene"]?.scene()
     var steps: [Step] = []
     // After a problem in a step's setup or solution, the state of the world is unknown. The
     // following steps then become stand-ins, until one starts a new world.
     var isStateKnown: Bool = !world.isDamaged
-    for (index, entry) in entries.enumerated() {
-      var step: Step? = try entry.recovering { () throws(LessonProblem) in
+    for entry in entries {
+      let step: Step? = try entry.recovering { () throws(LessonProblem) in
         try Step(entry, start: start, folder: folder, files)
       }
       if let stepWorld = entry["world"] {
-        let isFresh: Bool = stepWorld.value == "fresh"
-        if !isFresh {
-          step?.world?.addDNS(ifNeededBy: Self.steps(entries, inWorldOf: index), in: stepWorld)
-        }
-        isStateKnown = !isFresh || !world.isDamaged
+        isStateKnown = stepWorld.value != "fresh" || !world.isDamaged
       }
       if let id = step?.id, steps.contains(where: { $0.id == id }) {
         try entry.report(
@@ -111,17 +106,5 @@ extension Lesson {
       texts.append(text)
     }
     return (languages, texts)
-  }
-
-  /// The steps that run in the world of the step at `owner`, or in the lesson's world.
-  static func steps(_ entries: [Entry], inWorldOf owner: Int?) -> [Entry] {
-    if let owner {
-      return [entries[owner]] + entries[(owner + 1)...].prefix { $0["world"] == nil }
-    }
-    var isInside: Bool = true
-    return entries.filter { entry in
-      if let world = entry["world"] { isInside = world.value == "fresh" }
-      return isInside
-    }
   }
 }

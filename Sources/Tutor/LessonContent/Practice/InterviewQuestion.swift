@@ -92,13 +92,6 @@ package struct InterviewQuestion: Sendable {
   package func isDue(among due: Set<String>) -> Bool {
     ([id] + followUps.indices.map(followUpID)).contains { due.contains(Self.reviewPrefix + $0) }
   }
-
-  /// The points, counted from 1, whose keywords occur in an answer, for transcripts of 0.5.0.
-  package func points(mentionedIn answer: String) -> [Int] {
-    let wording = Wording(answer)
-    guard !wording.words.isEmpty else { return [] }
-    return points.indices.filter { points[$0].isMentioned(in: wording, asked: ask) }.map { $0 + 1 }
-  }
 }
 
 extension Practice {

@@ -2,17 +2,14 @@ import Answers
 import Console
 import Markdown
 import Messages
-import Scoring
 
-/// Configures an `AnswerReader`, which interprets an answer in the learner's own words. `rules`
-/// selects an earlier release's behavior when its transcript is replayed.
+/// Configures an `AnswerReader`, which interprets an answer in the learner's own words.
 extension QuizQuestion {
   /// The reader that interprets typed answers, configured with the author's choices and synonyms.
-  package func reader(for question: Question, in language: Language, rules: Rules = .current)
+  package func reader(for question: Question, in language: Language)
     -> AnswerReader
   {
     var reader: AnswerReader = question.reader
-    reader.rules = rules
     reader.wordings = options.map { $0.inlines(in: language).map(\.words).joined() }
     reader.codeLetters = zip(reader.letters, options).filter {
       $1.inlines(in: language).isCodeExpression

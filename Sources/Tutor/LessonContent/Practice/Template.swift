@@ -105,14 +105,6 @@ package struct Template: Sendable {
     return id + " (" + faults.map { $0.value.text("id") }.joined(separator: ", ") + ")"
   }
 
-  /// The task under its own ID with its first fault, unless it has a fixed one.
-  package var withFirstFault: Template {
-    guard case .seeded = variant, let first = faults.first?.variant.fault else { return self }
-    var template: Template = self
-    template.variant = .fixed(first)
-    return template
-  }
-
   /// The task without any of its faults.
   package var healthy: Template {
     var template: Template = self
@@ -156,7 +148,6 @@ package struct Template: Sendable {
       try checkNames(in: world, variables)
     }
     var start = try LessonStart(world, folder: folder, files)
-    start.addDNS(ifNeededBy: [filled], in: world)
     start.lines += try filled["before"]?.lines() ?? []
     for fault in faults { start.lines += try fault["before"]?.lines() ?? [] }
     return (filled, start, faults, wording)

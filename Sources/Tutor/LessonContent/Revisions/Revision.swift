@@ -22,6 +22,12 @@ package struct Revision: Hashable, Sendable {
       entries[path] = Self.withoutProse(
         Lesson.removing("details", from: Lesson.removing("picture", from: value)))
     }
+    // Unlike the digest, a revision needs a course's default that turns DNS off.
+    if let path = content.definitions.first?.path, content.files.turnsOffDNS,
+      entries[path]?["hostedDNS"] == nil
+    {
+      entries[path]?["hostedDNS"] = false
+    }
     let translations: [LessonText] =
       (folder.isEmpty ? [] : content.files.otherLanguages(in: folder))
       .compactMap { try? LessonText("\(content.folder)/\($0).md", in: content.files) }

@@ -31,6 +31,9 @@ extension LessonStart {
     if hasInlineBase {
       try entry["base"]?.report("cannot be combined with machines, cluster, clock or network")
       try readInlineBase(entry)
+      if entry["cluster"]?["hostedDNS"] == nil {
+        setup.hostedDNS = files.hostedDNS && setup.hasHiddenControlPlane
+      }
     } else if let base, Self.isFileName(try base.string()) {
       let path: String = folder + "/" + (try base.string())
       guard depth < Self.mostBases else {
@@ -91,7 +94,6 @@ extension LessonStart {
     }
     let world: Entry = try root.required("world")
     try self.init(world, folder: folder, files.inheritingDefaults(of: root), depth: depth)
-    addDNS(ifNeededBy: Lesson.steps(root["steps"]?.items ?? [], inWorldOf: nil), in: world)
   }
 
   private mutating func readBuiltInBase(_ entry: Entry) throws(LessonProblem) {

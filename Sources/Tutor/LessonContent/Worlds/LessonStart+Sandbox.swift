@@ -14,23 +14,19 @@ extension LessonStart {
 
   /// Reads a world file or a `lesson.yaml` for the sandbox.
   package init(path: String, in files: LessonFiles) throws(LessonProblem) {
-    var files: LessonFiles = files
-    files.hostedDNS = true
     try self.init(file: DataFile(path, in: files).root.worldMapping(), files)
     guard !setup.nodes.isEmpty || setup.laboratory != nil else {
       throw LessonProblem(files.location(of: path), nil, "nodes: expected at least one node")
-    }
-    if !objects.isEmpty, let problem = rejections(in: emptyConsole(setup)).first {
-      throw LessonProblem(files.location(of: path), nil, problem)
     }
   }
 
   /// Decodes the self-contained form that `tree` produces. It opens no files.
   package init(recorded tree: Value) throws(LessonProblem) {
     let root: Entry = try DataFile("world", text: "{}").root
-    try self.init(
-      file: Entry(value: tree, path: "", file: root.file).worldMapping(),
-      LessonFiles(isStrict: false) { _ in nil })
+    var files = LessonFiles(isStrict: false) { _ in nil }
+    // A recorded world has DNS only if it says so.
+    files.hostedDNS = false
+    try self.init(file: Entry(value: tree, path: "", file: root.file).worldMapping(), files)
   }
 
   /// The whole world in one value, for a transcript.
@@ -56,22 +52,27 @@ extension LessonStart {
       })
   }
 
-  /// Builds the sandbox's console, with a message for each setup command that failed.
-  package func sandbox(_ surroundings: SessionSettings, isManual: Bool) -> (
-    console: Console, problems: [String]
-  ) {
+  /// A message for each invalid or missing object. A recorded world no longer knows its author's
+  /// objects, so ask before recording it.
+  package var objectProblems: [String] {
+    objects.isEmpty ? [] : emptyConsole(setup).findings.setupProblems
+  }
+
+  /// Builds the sandbox's console.
+  package func sandbox(_ surroundings: SessionSettings, isManual: Bool) -> Console {
     var console: Console = emptyConsole(setup)
-    var problems: [String] = []
     if !lines.isEmpty {
-      problems = console.prepare(with: lines)
+      console.prepare(with: lines)
+      console.forgetLimitations()
       console.forgetCommands()
     }
     if !isManual { console.settings.typingTime = Console.sandboxTypingTime }
     console.settings.isManual = isManual
     console.settings.readsTakeNoTime = true
     console.settings.isSandbox = true
+    console.settings.notesDifferences = true
     console.sessionSettings = surroundings
-    return (console, problems)
+    return console
   }
 }
 

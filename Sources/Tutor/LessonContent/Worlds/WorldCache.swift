@@ -14,8 +14,6 @@ package final class WorldCache: Sendable {
 
     var release: Release = .defaultRelease
     var hostedDNS: Bool = false
-    /// True if the world has cluster DNS only because its checks need it.
-    var addsDNS: Bool = false
     var seed: UInt64 = 0
     var lines: [String] = []
     var language: Language = .english
@@ -24,19 +22,13 @@ package final class WorldCache: Sendable {
     var stepsTaken: [Value] = []
   }
 
-  /// A world, with the objects that were refused and the lines that failed while it was built.
-  struct Built {
-    var console: Console
-    var problems: [String]
-  }
-
   private static let capacity: Int = 48
   /// The most recently used entry is last.
-  private let entries = Mutex<[(key: Key, built: Built)]>([])
+  private let entries = Mutex<[(key: Key, built: Console)]>([])
 
   package init() {}
 
-  func world(for key: Key, build: () -> Built) -> Built {
+  func world(for key: Key, build: () -> Console) -> Console {
     let built = entries.withLock { $0.last { $0.key == key }?.built } ?? build()
     entries.withLock { entries in
       entries = entries.filter { $0.key != key }.suffix(Self.capacity - 1) + [(key, built)]

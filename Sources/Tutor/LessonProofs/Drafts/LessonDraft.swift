@@ -27,7 +27,7 @@ package struct LessonDraft {
   private static let maximumPauses: Int = 4
   private static let typingWait: String = "sleep 10"
   private static let fieldOrder: [String] = [
-    "format", "id", "version", "title", "minutes", "hostedDNS", "guards", "change", "kind", "world",
+    "format", "id", "version", "title", "minutes", "guards", "change", "kind", "world",
     "base",
     "before", "run",
     "then", "goal", "object", "output", "path",
@@ -90,7 +90,7 @@ package struct LessonDraft {
       Text("You earned {{points}} of {{possible}} points.", "你的得分是 {{points}}/{{possible}}。"))
     let lesson: Value = [
       "format": 1, "id": .string(id), "version": 1, "title": .string(id), "minutes": 5,
-      "hostedDNS": true, "guards": true,
+      "guards": true,
       "world": Self.world(start), "steps": .array(steps),
     ]
     definition = lesson.yaml(width: 1_000) { _, fields in

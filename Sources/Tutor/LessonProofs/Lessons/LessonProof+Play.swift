@@ -19,7 +19,7 @@ extension LessonProof {
   mutating func play(in language: Language) {
     var started: Walkthrough?
     let log: [CommandLog.Line] = CommandLog.record {
-      started = Walkthrough(lesson, SessionSettings(language: language), isMeasured: isBuiltIn)
+      started = Walkthrough(lesson, SessionSettings(language: language))
     }
     guard var walkthrough = started else { return }
     auditStart(of: walkthrough, log)

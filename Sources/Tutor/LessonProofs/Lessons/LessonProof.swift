@@ -148,7 +148,9 @@ struct LessonProof {
       }
       console = step.world?.console(seed: 1, .english) ?? console
       if !step.before.isEmpty {
-        for problem in console.prepare(with: step.before) where !step.isStandIn {
+        console.findings.setupProblems = []
+        console.prepare(with: step.before)
+        for problem in console.findings.setupProblems where !step.isStandIn {
           fail(step.line, problem)
         }
         console.timeline = Timeline(console.world)

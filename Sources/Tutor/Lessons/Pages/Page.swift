@@ -22,8 +22,6 @@ package struct Page: Sendable {
   package let isAccessible: Bool
   let isStyled: Bool
   package let language: Language
-  /// True to lay out commands so that they can be copied from a screen.
-  package var isTerminal: Bool = false
   /// Output lines that contain one of these texts are highlighted.
   var keyLines: [String] = []
   /// Identifies the question, so that a web page can pair a verdict with its choices even if an
@@ -114,7 +112,7 @@ package struct Page: Sendable {
 
   mutating func say(_ style: Span.Style, words: Message.Words, role: Message.Role = .statement) {
     let parts: [Inline] =
-      isStyled && isTerminal ? words.inlines : inlines(words.plain, commands: words.unbroken)
+      isStyled ? words.inlines : inlines(words.plain, commands: words.unbroken)
     add(words.passage(style, role)) { $0.say(style, parts) }
   }
 
@@ -123,7 +121,7 @@ package struct Page: Sendable {
   }
 
   package func inlines(_ text: String, commands: [String]) -> [Inline] {
-    [Inline](text, commands: isTerminal ? commands : [])
+    [Inline](text, commands: commands)
   }
 
   mutating func say(_ style: Span.Style, _ parts: [Inline]) {
@@ -145,23 +143,23 @@ package struct Page: Sendable {
   package mutating func code(_ lines: [String], prefix: String) {
     let margin = String(repeating: " ", count: prefix.displayWidth)
     let script: [String]? =
-      isTerminal ? CommandLayout(columns: columns, prefix: prefix).rows(ofBlock: lines) : nil
+      CommandLayout(columns: columns, prefix: prefix).rows(ofBlock: lines)
     let rows: [String] = script ?? lines.enumerated().map { ($0 == 0 ? prefix : margin) + $1 }
     verbatim(.code, rows.map { $0 + "\n" }.joined())
   }
 
   /// Adds a table: as columns if they fit, and otherwise as a list item for each row.
   mutating func show(_ table: MarkdownTable) {
-    let layout = TableLayout(table, columns: columns) { [isStyled, isTerminal] parts, width in
+    let layout = TableLayout(table, columns: columns) { [isStyled] parts, width in
       var style: Span.Style = .text
-      return StyleMarkers.text(of: parts, isStyled: isStyled, holdsCode: isTerminal).wrapped(
+      return StyleMarkers.text(of: parts, isStyled: isStyled).wrapped(
         width: width
       )
       .map {
         StyleMarkers.spans(of: $0, .text, &style)
       }
     }
-    let code: [String] = isTerminal ? Array(table.rows.joined().joined()).codeWithSpaces : []
+    let code: [String] = Array(table.rows.joined().joined()).codeWithSpaces
     if !isAccessible, let lines = layout.spans(),
       code.allSatisfy({ text in lines.contains { $0.text.contains(text) } })
     {
@@ -183,59 +181,8 @@ package struct Page: Sendable {
   }
 
   package mutating func commandLine(_ line: String) {
-    let lines: [Substring] = line.split(separator: "\n", omittingEmptySubsequences: false)
-    let rows: [String] =
-      if isTerminal {
-        CommandLayout(columns: columns, prefix: "  $ ").rows(of: line)
-      } else if lines.count == 1 {
-        Self.continued(line, columns)
-      } else {
-        lines.enumerated().map { ($0 == 0 ? "  $ " : "  > ") + $1 }
-      }
+    let rows: [String] = CommandLayout(columns: columns, prefix: "  $ ").rows(of: line)
     add(.command(line)) { $0.spans += rows.map { Span(.command, $0 + "\n") } }
-  }
-
-  /// Breaks a long command into rows for piped output. Scripts may compare that output, so it does
-  /// not use `CommandLayout`.
-  private static func continued(_ line: String, _ columns: Int) -> [String] {
-    let parts = parts(of: line)
-    let isFitting = line.displayWidth + 4 <= columns
-    // A part too long for a line of its own is best left to the terminal to wrap.
-    if isFitting || parts.contains(where: { $0.displayWidth + 8 > columns }) {
-      return ["  $ " + line]
-    }
-    var lines: [String] = []
-    var row = "  $"
-    for part in parts {
-      if row.displayWidth + part.displayWidth + 3 > columns {
-        lines.append(row + " \\")
-        row = "     "
-      }
-      row += " " + part
-    }
-    return lines + [row]
-  }
-
-  /// Splits a command into words, keeping quoted text whole and each flag with its value.
-  private static func parts(of line: String) -> [String] {
-    var parts: [String] = []
-    var word: String = ""
-    for token in ShellScanner((line + " ")[...]) {
-      guard token.kind == .space, token.isBare, token.source == " " else {
-        word += token.source
-        continue
-      }
-      if let flag = parts.last, flag.first == "-", !flag.contains(where: { " =".contains($0) }),
-        word.first != "-"
-      {
-        parts[parts.count - 1] += " " + word
-      } else {
-        parts.append(word)
-      }
-      word = ""
-    }
-    // A comment or an open quote lasts to the end.
-    return parts + word.split(separator: " ").map(String.init)
   }
 
   /// Adds a command's output, indented and with its key lines highlighted.
@@ -271,7 +218,7 @@ package struct Page: Sendable {
   ) {
     // A screen reader would read aloud the characters that replace styles in plain text.
     let layout = ParagraphLayout(
-      columns: columns, isStyled: isStyled || isAccessible, isTerminal: isTerminal, style: style,
+      columns: columns, isStyled: isStyled || isAccessible, style: style,
       first: margin + first, rest: margin + rest)
     let marker: String = first.filter { $0 != " " }
     let isChoice: Bool = style == .question && marker.count == 1 && marker.allSatisfy(\.isLetter)

@@ -12,7 +12,6 @@ struct ParagraphLayout {
 
   let columns: Int
   let isStyled: Bool
-  let isTerminal: Bool
   let style: Span.Style
   /// The prefixes of the first row and of the other rows.
   let first: String
@@ -20,7 +19,6 @@ struct ParagraphLayout {
 
   func spans(of parts: [Inline]) -> [Span] {
     let whole: [Span] = wrap(parts, first)
-    guard isTerminal else { return whole }
     let margin = String(repeating: " ", count: rest.displayWidth + (rest.isEmpty ? 4 : 2))
     var parts: [Inline] = parts
     var spans: [Span] = []
@@ -75,7 +73,7 @@ struct ParagraphLayout {
   }
 
   private func wrap(_ parts: [Inline], _ indent: String) -> [Span] {
-    let marked: String = StyleMarkers.text(of: parts, isStyled: isStyled, holdsCode: isTerminal)
+    let marked: String = StyleMarkers.text(of: parts, isStyled: isStyled)
     var open: Span.Style = style
     return marked.wrapped(width: columns, indent: indent, continuation: rest).flatMap {
       StyleMarkers.spans(of: $0, style, &open)

@@ -11,8 +11,8 @@ enum StyleMarkers {
   /// Prevents a break between any two characters, even Chinese ones.
   private static let joiner: String = "\(end)\(code)"
 
-  /// - Parameter holdsCode: true to break a code span only if it is wider than a line.
-  static func text(of parts: [Inline], isStyled: Bool, holdsCode: Bool = false) -> String {
+  /// A code span breaks only if it is wider than a line.
+  static func text(of parts: [Inline], isStyled: Bool) -> String {
     var text = ""
     for (number, part) in parts.enumerated() {
       switch part {
@@ -22,10 +22,8 @@ enum StyleMarkers {
         text += isStyled ? "\(emphasis)\(words)\(end)" : "\(emphasis)‘\(words)’\(end)"
       case .code(let words):
         // Keep a command on one line if it fits. Without colors, extra spaces set it apart.
-        var body: String =
-          holdsCode || words.count <= 40
-          ? String(words.map { $0 == " " ? noBreakSpace : $0 }) : words
-        if holdsCode, !words.allSatisfy(\.isASCII) {
+        var body = String(words.map { $0 == " " ? noBreakSpace : $0 })
+        if !words.allSatisfy(\.isASCII) {
           body = body.map { String($0) }.joined(separator: joiner)
         }
         let needsPadding = !isStyled && words.contains(" ")

@@ -39,7 +39,7 @@ extension Page {
     let truth: String = verdict.isRight ? "" : truth[language]
     guard !(remark + truth).isEmpty else { return }
     let layout = ParagraphLayout(
-      columns: columns, isStyled: true, isTerminal: isTerminal, style: .question, first: "",
+      columns: columns, isStyled: true, style: .question, first: "",
       rest: "")
     let parts: [Inline] = inlines(remark + truth, commands: commands)
     let text: Substring = layout.spans(of: parts).map(\.text).joined().dropLast()

@@ -4,10 +4,10 @@ import Scoring
 /// Decides what to do with a line that is typed while a question is open, before it costs an
 /// attempt.
 ///
-/// An `AnswerReader` parses the line against the question's form and choices. A frozen reader uses
-/// the rules of 0.7.0 and earlier. `SentenceDetector` tells sentences from commands.
+/// An `AnswerReader` parses the line against the question's form and choices.
+/// `SentenceDetector` tells sentences from commands.
 extension GuidedSession {
-  /// Interprets a line as a possible answer, by the rules of this session.
+  /// Interprets a line as a possible answer.
   package func reading(_ line: String) -> AnswerReader.Reading {
     reader(for: line).map { reading(line, by: $0) } ?? .none
   }
@@ -18,13 +18,9 @@ extension GuidedSession {
   /// This runs before the session receives the line. The transcript records the interpreted answer,
   /// so a replay does not need to interpret the words again.
   func reply(toAnswer text: String) -> PromptReply? {
-    guard !text.isEmpty, isListening, openReader != nil, var reader = reader(for: text) else {
+    guard !text.isEmpty, isListening, openReader != nil, let reader = reader(for: text) else {
       return nil
     }
-    // A quiz that began in an earlier release keeps its rules, but new answers use the current
-    // reader.
-    let wasFrozen: Bool = reader.isFrozen
-    reader.rules = .current
     let reading: AnswerReader.Reading = reading(text, by: reader)
     let line = SentenceDetector(text, at: promptConsole)
     let hasAnswerVerb: Bool = AnswerReader.afterAnswerVerb(text.narrowed) != nil
@@ -41,7 +37,7 @@ extension GuidedSession {
         return reader.form == .number ? .unread(retryAdvice(after: text)) : offer(answer, reader)
       }
       let isLiteral: Bool =
-        AnswerReader.isLiteral(text, answer) && !wasFrozen || text == reader.form.written(answer)
+        AnswerReader.isLiteral(text, answer) || text == reader.form.written(answer)
       return .answer(isLiteral ? nil : reader.input(for: answer))
     }
     // The line is no certain answer. If it was still an attempt, offer a likely one or ask again.
@@ -55,7 +51,6 @@ extension GuidedSession {
     let isRemark: Bool = !line.hasShellSyntax && Lexicon.isAboutProgram(line.phrase.words)
     let isAttempt: Bool =
       hasAnswerVerb || isRemark || !isCommand || reading == .invalid
-      || wasFrozen && self.reading(text).words != nil
     guard isAttempt || line.mayBeStatement else { return nil }
     if let answer = reader.offer(for: text) { return offer(answer, reader) }
     let isQuestion: Bool = reading == .none && line.isSentence && text.narrowed.hasSuffix("?")

@@ -111,7 +111,6 @@ extension GuidedSession {
     var page = Page(
       columns: settings.columns, isAccessible: settings.isAccessible, isStyled: settings.isStyled,
       language: language ?? settings.language)
-    page.isTerminal = settings.hasTerminalLayout
     write(&page)
     return page.spans
   }

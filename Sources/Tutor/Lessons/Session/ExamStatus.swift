@@ -8,12 +8,11 @@ package struct ExamStatus: Sendable {
   package let passMark: PassMark
   package let seed: UInt64
   /// The total simulated seconds that the clusters have advanced to follow the exam's clock. It
-  /// grows with each command that reaches a cluster, and with no other input. Nil if the clusters
-  /// do not follow the clock.
-  package let clusterSeconds: Int?
+  /// grows with each command that reaches a cluster, and with no other input.
+  package let clusterSeconds: Int
   package let verdict: Text?
 
-  package init(minutes: Int, passMark: PassMark, seed: UInt64, clusterSeconds: Int?, verdict: Text?)
+  package init(minutes: Int, passMark: PassMark, seed: UInt64, clusterSeconds: Int, verdict: Text?)
   {
     self.minutes = minutes
     self.passMark = passMark

@@ -65,7 +65,6 @@ extension Walkthrough {
   /// The answer reader for a question, with its choices and its known answers.
   func reader(of question: Question) -> AnswerReader {
     var reader: AnswerReader = lesson.reader(question.form, at: step, currentPause, in: language)
-    reader.rules = rules
     if question.form == .word || question.form == .list {
       reader.candidates = truth + question.wrong + question.synonyms
     }

@@ -44,8 +44,6 @@ extension Walkthrough {
     }
     let general: [Task.Hint] = task.hints.filter(\.when.isEmpty)
     let relevant: [Task.Hint] = (matchingHint(of: task).map { [$0] } ?? []) + general
-    // Only transcripts from before 0.6.0 replay with this rule.
-    if rules.chargesEveryHint { return showChargedHint(task, relevant) }
     let unseen: [Task.Hint] = relevant.filter { !score.steps[index].seenHints.contains($0.id) }
     if let hint = unseen.first(where: \.isFree) ?? unseen.first {
       return show(hint: hint, cost: hint.isFree ? Self.free : charge())
@@ -68,19 +66,6 @@ extension Walkthrough {
       Text(
         "There are no more hints. Show the solution\(cost.english)? (yes or no)",
         "没有更多提示了。要显示解答吗\(cost.chinese)？（yes 或 no）"))
-  }
-
-  /// Implements `hint` for the rules before 0.6.0: every request costs a point, and only requested
-  /// and automatic hints count as shown.
-  private mutating func showChargedHint(_ task: Task, _ relevant: [Task.Hint]) {
-    score.steps[index].hints += 1
-    if let hint = relevant.first(where: { !hints.wasGiven($0.id) }) {
-      hints.didGive(hint.id)
-      return show(hint: hint)
-    }
-    score.steps[index].sawSolutionAsHint = true
-    say(.hint, Text("Solution:", "做法："))
-    showSolution(task)
   }
 
   var hasSeenSolution: Bool {

@@ -41,7 +41,7 @@ extension Walkthrough {
   /// A walk pauses at a write, just before the client gets its response. This prints the response
   /// early, so that it appears below its command instead of after the pause.
   mutating func showPendingOutput(at pause: Int, _ walk: Walk) {
-    guard hasTerminalLayout, !isHeadless, walkState.earlyLines.isEmpty else { return }
+    guard !isHeadless, walkState.earlyLines.isEmpty else { return }
     let next: EventPattern? = walk.pauses.dropFirst(pause + 1).first?.event
     let output: Output = Self.merged(console.pendingOutput(before: next))
     // An error or a warning may be what the learner has to predict.
@@ -67,11 +67,6 @@ extension Walkthrough {
 
   /// Labels the output of a command that was still running at the last pause.
   private mutating func introduceOutput(of line: String) {
-    guard hasTerminalLayout else {
-      let name: String = line.prefix { $0 != "\n" }.truncated(to: 66)
-      let label: String = Text("Output of ", "以下输出来自 ")[language]
-      return page { [values] in $0.item("", [.text(label), .code(name)], values, .note) }
-    }
     let words: [Substring] = line.split(whereSeparator: \.isWhitespace)
     let isSubcommand: Bool = words.dropFirst().first?.first?.isLetter ?? false
     let name: String = words.prefix(isSubcommand ? 2 : 1).joined(separator: " ")

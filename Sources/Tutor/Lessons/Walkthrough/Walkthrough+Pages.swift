@@ -15,7 +15,6 @@ extension Walkthrough {
     scene.isGuarded = currentTask?.policy.isGuarded == true
     return scene
   }
-  var hasTerminalLayout: Bool { isMeasured || console.sessionSettings.hasTerminalLayout }
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }
   package var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
 
@@ -28,7 +27,6 @@ extension Walkthrough {
       columns: console.settings.columns, isAccessible: console.settings.isAccessible,
       isStyled: settings.isStyled,
       language: language)
-    page.isTerminal = hasTerminalLayout
     page.isLesson = true
     page.keyLines = step.marks
     page.question = step.id + "/" + ((pause ?? currentPause)?.id ?? "")

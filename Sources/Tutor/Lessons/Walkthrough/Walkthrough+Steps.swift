@@ -101,11 +101,13 @@ extension Walkthrough {
       report = setUp()
       wasRebuilt = true
     }
+    let isSetupIncomplete: Bool = takeSetupFailure()
     beginStep()
     if afterLine { page { $0.verbatim(.text, "\n") } }
     let autostarts: Bool = currentWalk?.autostarts == true
     showText()
     show(report, isFirst: !afterLine)
+    if isSetupIncomplete { say(.hint, Text.incompleteSetup) }
     if !autostarts { showPause() }
     if wasRebuilt {
       say(
@@ -142,6 +144,14 @@ extension Walkthrough {
     restoreConsole(
       to: step.setUp(console, world: step.worldName.flatMap { consolesByWorldName[$0] }))
     return scripts.run(in: &console)
+  }
+
+  /// True if the step's setup failed, and not because of something that the learner has changed.
+  private mutating func takeSetupFailure() -> Bool {
+    guard !console.findings.setupProblems.isEmpty else { return false }
+    console.findings.setupProblems = []
+    return !isHeadless
+      && !step.setUp(lesson.console(at: index, like: console)).findings.setupProblems.isEmpty
   }
 
   private mutating func beginStep() {
@@ -192,7 +202,6 @@ extension Walkthrough {
     other.settings.columns = console.settings.columns
     other.settings.isAccessible = console.settings.isAccessible
     other.settings.isTerminal = console.settings.isTerminal
-    other.settings.rules = console.settings.rules
     other.debugger.traceWalk = nil
     other.resetUndoLimit()
     console = other
@@ -230,10 +239,9 @@ extension Walkthrough {
     switch phase {
     case .reading:
       if let walk = currentWalk {
-        let lines: [String] = hasTerminalLayout ? [walk.run[0]] : walk.run + walk.then
         page { page in
           page.blank()
-          for line in lines { page.commandLine(line) }
+          page.commandLine(walk.run[0])
         }
         say(
           .note,

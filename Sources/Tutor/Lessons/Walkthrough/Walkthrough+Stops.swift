@@ -68,7 +68,7 @@ extension Walkthrough {
       let values: [String] = [change.old, change.new].map { $0?.tree.value(at: path)?.brief ?? "-" }
       guard values[0] != values[1] else { continue }
       // Omit a long value, such as a certificate, if the picture shows it.
-      if hasTerminalLayout, values[1].count > 40 {
+      if values[1].count > 40 {
         let picture = CardText(Illustrator(console.snapshot, focus).cards, for: console.snapshot)
         if picture.sentences.contains(values[1].prefix(20)) { return "" }
       }

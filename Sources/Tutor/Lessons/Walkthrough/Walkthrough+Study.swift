@@ -6,9 +6,9 @@ import Scoring
 
 /// Study mode: a lesson that was opened at one step, without affecting the learner's progress.
 extension Walkthrough {
-  /// True if points are hidden, and `retry` and `return` are offered. Piped input and older
-  /// transcripts keep the lesson's usual commands.
-  var guidesStudy: Bool { isStudying && settings.isInteractive && rules >= .v080 }
+  /// True if points are hidden, and `retry` and `return` are offered. Piped input keeps the
+  /// lesson's usual commands.
+  var guidesStudy: Bool { isStudying && settings.isInteractive }
 
   /// Call this before `follow`, which prints the first page of any later step.
   package mutating func beginStudy() {

@@ -9,8 +9,7 @@ import Timeline
 /// Tasks, which are judged by the state of the world rather than by the commands that were typed.
 ///
 /// A task has goals or a verify script. Its `guards` are general requirements, such as breaking
-/// nothing else. `scene` is the context in which checks run. A `rules` flag is false only when an
-/// older transcript is replayed.
+/// nothing else. `scene` is the context in which checks run.
 extension Walkthrough {
   /// Runs after each console line. Finishes the task if it is solved, and otherwise looks for an
   /// automatic hint.
@@ -48,7 +47,7 @@ extension Walkthrough {
     let found = task.hints.first { hint in
       guard hint.isPrompt, !hint.when.isEmpty, hold(hint.when, in: scene) else { return false }
       if hints.appearedUnasked(hint.id) {
-        isExplained = rules.ordersUnaskedHints
+        isExplained = true
         return false
       }
       // While an earlier hint still explains the state, show only a hint that depends on this
@@ -63,7 +62,7 @@ extension Walkthrough {
   }
 
   /// True in a task that is solved already, whose points no longer change.
-  var isPracticing: Bool { rules.freezesSolvedTasks && score.steps[index].state == .right }
+  var isPracticing: Bool { score.steps[index].state == .right }
 
   mutating func solved() {
     score.steps[index].attempts += 1
@@ -182,7 +181,7 @@ extension Walkthrough {
     for part in parts {
       let start: Int = pendingSpans.count
       for line in part.lines {
-        show(line, staysOnMachine: !isFirst && rules.skipFollowsSSH)
+        show(line, staysOnMachine: !isFirst)
         isFirst = false
       }
       // Present the commands of a file edit as the edit itself, instead of their output.

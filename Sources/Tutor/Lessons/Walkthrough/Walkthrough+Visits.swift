@@ -5,7 +5,7 @@ import Scoring
 /// The `visit` command, which reopens an earlier step, or each step with a wrong prediction.
 ///
 /// `visit.savedLesson` is a copy of the whole session from before the visit, which `return`
-/// restores. A `rules` flag is false only when an older transcript is replayed.
+/// restores.
 extension Walkthrough {
   var isVisiting: Bool { visit != nil }
 
@@ -64,14 +64,12 @@ extension Walkthrough {
   }
 
   /// The score that counts. A visit can only improve a finished step.
-  var keptScore: Score { rules.keepsScoreDuringVisit ? scoreAfterVisit : score }
-
-  private var scoreAfterVisit: Score { visit?.score(after: score, rules) ?? score }
+  var keptScore: Score { visit?.score(after: score) ?? score }
 
   /// Ends the visit, and restores the saved lesson with any improved results.
   mutating func endVisit() {
     guard var restored = visit?.savedLesson else { return }
-    restored.score = scoreAfterVisit
+    restored.score = keptScore
     restored.pendingSpans = pendingSpans
     restored.sessionSettings = sessionSettings
     self = restored
@@ -101,7 +99,7 @@ extension Walkthrough {
   package var mispredictedIndexes: [Int] {
     score.steps.indices.filter {
       score.steps[$0].isWrongPrediction
-        || rules.revisesNavigation && score.steps[$0].guesses.values.contains(false)
+        || score.steps[$0].guesses.values.contains(false)
     }
   }
 }

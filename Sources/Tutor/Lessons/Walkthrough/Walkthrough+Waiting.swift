@@ -20,14 +20,13 @@ extension Walkthrough {
 
   /// The offer to let time pass, if that solves the task.
   mutating func offerToWait() -> Message? {
-    guard rules.allowsForBackOffs else { return nil }
     var clock: StoppedClock = stoppedClock
     defer { stoppedClock = clock }
     return clock.offer(in: console) { neededWait }
   }
 
   mutating func mentionStoppedClock(after line: String) {
-    guard rules.allowsForBackOffs, !isHeadless, isAtShell else { return }
+    guard !isHeadless, isAtShell else { return }
     var clock: StoppedClock = stoppedClock
     let offersToWait: Bool = shortcuts?.omitsOutlook != true
     let advice: Message? = clock.advice(after: line, in: console, offers: offersToWait) {

@@ -31,7 +31,7 @@ extension Walkthrough {
   /// if other output came in between.
   mutating func beginAnnouncedWalk() {
     let start: Int = pendingSpans.count
-    let announced: String? = hasTerminalLayout && lastLine.isEmpty ? currentWalk?.run.first : nil
+    let announced: String? = lastLine.isEmpty ? currentWalk?.run.first : nil
     beginWalk()
     guard let announced,
       let end = pendingSpans[start...].firstIndex(where: {

@@ -60,8 +60,6 @@ package struct Walkthrough: Sendable {
   /// The language and the terminal settings in this copy may be stale, because the console owns
   /// them.
   var settings: SessionSettings
-  /// True if `kubestep check` is measuring the pages, which forces the terminal layout.
-  let isMeasured: Bool
   package var shortcuts: ReplayShortcuts? = ReplayShortcuts()
   var route: StepRoute
   /// True if the lesson was opened at one step for study, which does not affect saved progress.
@@ -108,11 +106,10 @@ package struct Walkthrough: Sendable {
 
   package init(
     _ lesson: Lesson, course: Course? = nil, glossary: Glossary = .empty, seed: UInt64 = 1,
-    _ surroundings: SessionSettings = SessionSettings(), isMeasured: Bool = false,
+    _ surroundings: SessionSettings = SessionSettings(),
     dryRunVerdict: Text? = nil
   ) {
     self.dryRunVerdict = dryRunVerdict
-    self.isMeasured = isMeasured
     self.lesson = lesson
     self.course = course
     self.glossary = glossary
@@ -138,7 +135,6 @@ package struct Walkthrough: Sendable {
   package static let notFound: Int32 = 127
 
   package var language: Language { console.language }
-  var rules: Rules { settings.rules }
   var isHeadless: Bool { settings.isHeadless }
   package var step: Step { lesson.steps[index] }
   package var isComplete: Bool { (visit?.savedLesson.phase ?? phase) == .complete }
@@ -191,7 +187,7 @@ package struct Walkthrough: Sendable {
       console.submit(line)
       return collect()
     }
-    if rules.revisesNavigation, isInPast, isLookingBack, Self.table.find(line)?.name == "next" {
+    if isInPast, isLookingBack, Self.table.find(line)?.name == "next" {
       return returnToPresent()
     }
     if line == "exit", !console.isElsewhere, isOnDetour || isVisiting {
@@ -215,7 +211,7 @@ package struct Walkthrough: Sendable {
     // Typing the walk's announced command starts the walk, as Enter does.
     if phase == .reading, !isOnDetour, let command = currentWalk?.run.last,
       [line, console.expandingShortcut(in: line)].contains(command)
-        || hasTerminalLayout && line.withoutContinuations.squeezed == command.squeezed
+        || line.withoutContinuations.squeezed == command.squeezed
     {
       return proceed()
     }

@@ -31,9 +31,9 @@ package struct ChangeLog: Sendable {
   private let branch: Int
   /// The branch's number of injections when the log was built, to detect new input.
   private let inputCount: Int
-  /// If a command has more changes than this, similar changes to different objects are grouped too.
-  private let longestList: Int
 
+  /// If a command has more changes than this, similar changes to different objects are grouped too.
+  private static let longestList: Int = 30
   /// Up to this many repetitions of a change are listed individually.
   private static let longestRun: Int = 4
   /// How far `extend` looks for the next change.
@@ -44,8 +44,7 @@ package struct ChangeLog: Sendable {
   package var world: World { _read { yield future.wrappedValue.world } }
 
   /// - Parameter start: nothing before this point is listed.
-  package init(_ present: Timeline, from start: TimelinePosition, longestList: Int) {
-    self.longestList = longestList
+  package init(_ present: Timeline, from start: TimelinePosition) {
     var timeline: Timeline = present
     timeline.reduceCheckpoints()
     timeline.go(to: timeline.branch.tip)
@@ -124,7 +123,7 @@ package struct ChangeLog: Sendable {
 
   private mutating func append(_ found: [VisibleChange]) {
     var grouped: [VisibleChange] = Self.grouped(found, key: \.repetitionKey)
-    if grouped.count > longestList {
+    if grouped.count > Self.longestList {
       grouped = Self.grouped(found) { $0.subject.objectKind.map(String.init) ?? "" }
     }
     changes += grouped

@@ -31,7 +31,7 @@ extension Snapshot {
     guard hasMoved(since: earlier),
       timeline.branch.tip.events - earlier.eventCount <= Self.maxEventsRead
     else { return [] }
-    return ChangeLog(timeline, from: earlier.timeline.position, longestList: longestChangeList)
+    return ChangeLog(timeline, from: earlier.timeline.position)
       .changes
       .filter { $0.position <= timeline.position }
   }

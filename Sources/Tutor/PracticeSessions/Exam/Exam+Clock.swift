@@ -10,8 +10,7 @@ import Simulation
 /// Cluster time follows the exam's clock: before a command runs, the task's cluster catches up with
 /// the time since its last command. Only recorded times count, so a replay is identical.
 ///
-/// `stage` holds the open task's console and the exam's output. `stage.rules` selects the behavior
-/// of the release that recorded a transcript; in a new exam, the flags used here are all true.
+/// `stage` holds the open task's console and the exam's output.
 extension Exam {
   /// One task's cluster clock.
   struct ClusterClock: Sendable {
@@ -49,11 +48,13 @@ extension Exam {
     Int(clamping: (now - clock.lastCommand) / 1_000)
   }
 
+  /// The seconds by which all clusters have caught up.
+  private var clusterSeconds: Int { clocks.reduce(0) { $0 + $1.waited } }
+
   package var examStatus: ExamStatus? {
-    let waited: Int = clocks.reduce(0) { $0 + $1.waited }
-    return ExamStatus(
+    ExamStatus(
       minutes: minutes, passMark: passMark, seed: seed,
-      clusterSeconds: stage.rules.clustersFollowClock ? waited : nil,
+      clusterSeconds: clusterSeconds,
       verdict: isOver ? verdict : nil)
   }
 
@@ -70,9 +71,7 @@ extension Exam {
   /// Schedules a command to run after the cluster has caught up. The gap is at least one second,
   /// even for input from a file.
   mutating func schedule(_ line: String) {
-    // In transcripts from before 0.5.0, clusters do not follow the clock.
-    guard let total = examStatus?.clusterSeconds else { return stage.begin(line) }
-    let limit = total < Self.allowance ? Self.longestGap : Self.lateGap
+    let limit = clusterSeconds < Self.allowance ? Self.longestGap : Self.lateGap
     let gap = min(max(1, seconds(since: clocks[current])), limit)
     clocks[current].lastCommand = now
     clocks[current].waited += gap
@@ -119,23 +118,12 @@ extension Exam {
     stage.collect()
   }
 
-  /// Judges a task's marks on its cluster, allowing time for back-offs as the session's rules
-  /// require.
+  /// Judges a task's marks on its cluster, allowing time for back-offs if the task had a command.
   func marks(ofTask index: Int, in console: Console) -> Judgment {
     let assignment = tasks[index].assignment
     var console = console
-    if stage.rules.closesShellsBeforeGrading { console.closeShells() }
-    if stage.rules.allowsForBackOffs, clocks[index].waited > 0 {
-      return assignment.lastingMarks(in: console)
-    }
-    let earned = assignment.judged(in: console, atRest: true)
-    // Earlier rules allowed for back-offs only after a minute on the exam's clock.
-    let clock = clocks[index]
-    guard earned.hasFailedGoal, clock.waited > 0, clock.waited + seconds(since: clock) >= 60
-    else { return earned }
-    let end = console.world.now + .seconds(300)
-    console.run(toward: end, atMost: Self.maximumEvents)
-    let later = assignment.judged(in: console, atRest: true)
-    return assignment.share(of: later) > assignment.share(of: earned) ? later : earned
+    console.closeShells()
+    guard clocks[index].waited > 0 else { return assignment.judged(in: console, atRest: true) }
+    return assignment.lastingMarks(in: console)
   }
 }

@@ -70,7 +70,7 @@ package struct Exam: StagedSession {
       guard let template = practice.task(id) else {
         throw LessonProblem(practice.files.root, nil, "unknown task \(id)")
       }
-      return try ExamTask(stage.rules.variesFaults ? template : template.withFirstFault, seed: seed)
+      return try ExamTask(template, seed: seed)
     }
     guard !tasks.isEmpty else { throw LessonProblem(practice.files.root, nil, "no tasks found") }
     self.seed = seed
@@ -167,13 +167,11 @@ package struct Exam: StagedSession {
           "A fix must survive new pods, grant no extra access and break nothing else.",
           "修复在 Pod 重建后必须依然有效，且不得多授权限或破坏其他对象。"))
     }
-    if stage.rules.clustersFollowClock {
-      stage.say(
-        .note,
-        Message(
-          "The clusters run in real time. To skip a wait, type `sleep SECONDS`.",
-          "集群按真实时间运行；不想等待时，可以输入 `sleep 秒数` 快进。"))
-    }
+    stage.say(
+      .note,
+      Message(
+        "The clusters run in real time. To skip a wait, type `sleep SECONDS`.",
+        "集群按真实时间运行；不想等待时，可以输入 `sleep 秒数` 快进。"))
     stage.say(
       .note,
       Message(
@@ -203,9 +201,8 @@ package struct Exam: StagedSession {
   }
 
   private func newCluster(for task: ExamTask) -> DeferredConsole {
-    DeferredConsole { [seed, language, rules = stage.rules] in
+    DeferredConsole { [seed, language] in
       var console = task.beginning(seed: seed, language)
-      guard rules.hasKubectlAliasEverywhere else { return console }
       var world = console.world
       // The alias serves only the login shell; the program also serves sudo, xargs and scripts.
       world.install(script: "#!/bin/sh\nexec kubectl \"$@\"\n", at: "/usr/local/bin/k")
@@ -280,7 +277,7 @@ package struct Exam: StagedSession {
   /// True if the exam handles this command at the current prompt. A nested shell gets the other
   /// commands, but the learner can still switch tasks and submit from it.
   private func handlesCommand(_ verb: String) -> Bool {
-    if stage.foreground.shellPrompt == nil || verb == "submit" && stage.rules.submitsFromAnyPrompt {
+    if stage.foreground.shellPrompt == nil || verb == "submit" {
       return true
     }
     return isInNestedShell && ["task", "tasks", "flag", "submit", "objective"].contains(verb)
@@ -290,7 +287,7 @@ package struct Exam: StagedSession {
   private var isInNestedShell: Bool {
     guard let prompt = stage.foreground.shellPrompt else { return false }
     if prompt.isEmpty {
-      return stage.rules.detectsShellsWithoutPrompt && !stage.foreground.settings.isTerminal
+      return !stage.foreground.settings.isTerminal
     }
     return prompt.hasSuffix("# ") || prompt.hasSuffix("$ ")
   }
@@ -332,7 +329,7 @@ extension Console {
   fileprivate func debuggerVerb(in line: String) -> String? {
     let words = line.split(separator: " ").map(String.init)
     guard let first = words.first, !["history", "ssh"].contains(first), shellPrompt == nil,
-      Verbs.find(first, words, rules: settings.rules) != nil
+      Verbs.find(first, words) != nil
     else { return nil }
     return first
   }

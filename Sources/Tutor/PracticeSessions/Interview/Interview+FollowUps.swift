@@ -13,9 +13,7 @@ extension Interview {
   }
 
   package var openReader: AnswerReader? {
-    var reader: AnswerReader? = openFollowUp?.followUp.reader(in: language)
-    reader?.rules = stage.rules
-    return reader
+    openFollowUp?.followUp.reader(in: language)
   }
 
   package func reading(_ line: String, by reader: AnswerReader) -> AnswerReader.Reading {

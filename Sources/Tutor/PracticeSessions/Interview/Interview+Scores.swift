@@ -66,9 +66,6 @@ extension Interview {
   private func scoredAnswer(at questionIndex: Int) -> ScoredItem {
     var item = ScoredItem(id: questions[questionIndex].id, kind: "interview", maximum: 1_000)
     guard questionIndex < results.count else { return item }
-    guard results[questionIndex].isScored else {
-      return ScoredItem(id: item.id, kind: item.kind, outcome: .skipped, maximum: 0)
-    }
     item.attempts = 1
     item.score = results[questionIndex].score
     item.outcome = item.score == 1_000 ? .passed : .failed

@@ -49,15 +49,8 @@ extension Interview {
     Row(.progress, driver: .progress),
   ]
 
-  /// Returns the control word, such as `skip`, that the line consists of. `Marking.manual`
-  /// recognizes only the words of the releases that used it.
+  /// Returns the control word, such as `skip`, that the line consists of.
   func controlWord(in line: String) -> (word: ControlWord, argument: String)? {
-    if marking == .manual {
-      let line = line.narrowed.lowercased()
-      if line.hasPrefix("lang ") { return (.lang, String(line.dropFirst(5)).trimmed) }
-      let known = ["show", "show me", "演示", "skip", "objective", "lang", "help"]
-      return known.contains(line) ? ControlWord.find(line) : nil
-    }
     guard !stage.console.isElsewhere, let found = ControlWord.find(line) else { return nil }
     // At the self-assessment prompt, 第2题 ("question 2") more likely means key point 2 than a jump.
     return phase == .ticking && found.word == .task ? nil : found
@@ -81,7 +74,7 @@ extension Interview {
     }
     results.append(
       Result(
-        id: question.id, covered: phase == .ticking ? unconfirmed : [],
+        id: question.id, covered: [],
         count: question.points.count,
         replies: followUps[results.count].map { _ in nil }))
   }

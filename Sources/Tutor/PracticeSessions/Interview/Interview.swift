@@ -51,20 +51,16 @@ package struct Interview: StagedSession {
   let seed: UInt64
   package let course: Course?
   let marking: Marking
-  /// True if the follow-ups come before anything that could give them away. Piped input and older
-  /// transcripts answer them after the key points.
+  /// True if the follow-ups come before anything that could give them away. Piped input answers
+  /// them after the key points.
   let asksFollowUpsFirst: Bool
   var phase = Phase.asking
-  /// The current answer. It is kept only for `Marking.keywords`.
-  var typed: String = ""
   /// What the learner last answered, to repeat beside the key points.
   var ownAnswer: String = ""
-  /// The key points, counted from 1, that the keyword match found in `typed`.
-  var proposed: [Int] = []
 
   package init(
     _ questions: [InterviewQuestion], _ claims: Claims?, course: Course? = nil,
-    marking: Marking = .manual, seed: UInt64, on stage: PracticeContext
+    marking: Marking = .selfAssessed, seed: UInt64, on stage: PracticeContext
   ) {
     self.questions = questions
     followUps = questions.map { marking == .followUps ? $0.followUps(seed: seed) : [] }
@@ -73,7 +69,6 @@ package struct Interview: StagedSession {
     self.marking = marking
     asksFollowUpsFirst =
       marking == .followUps && stage.isPaced && stage.isInteractive
-      && stage.rules.asksFollowUpsFirst
     self.seed = seed
     self.stage = stage
     if questions.isEmpty { phase = .complete } else { ask() }
@@ -110,7 +105,7 @@ package struct Interview: StagedSession {
   }
 
   package func isWhole(_ line: String) -> Bool {
-    guard phase == .over else { return marking == .manual || !line.hasSuffix("\\") }
+    guard phase == .over else { return !line.hasSuffix("\\") }
     return controlWord(in: line) != nil || stage.console.isWhole(line)
   }
 

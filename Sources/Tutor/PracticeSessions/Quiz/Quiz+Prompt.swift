@@ -12,7 +12,7 @@ extension Quiz: GuidedSession {
     guard phase == .asking, case .question(let asked) = question.content, !stage.isBusy else {
       return nil
     }
-    return question.reader(for: asked, in: language, rules: stage.rules)
+    return question.reader(for: asked, in: language)
   }
 
   package var reminder: [Span] { preview { $0.remind() } }

@@ -9,7 +9,7 @@ import Snapshots
 extension Quiz {
   /// The simulated seconds until the task's checks pass; nil if waiting does not solve it.
   var neededWait: Int? {
-    guard stage.rules.allowsForBackOffs, case .task(let task) = question.content,
+    guard case .task(let task) = question.content,
       stage.pending == nil, violations.isEmpty, console.snapshot.hasMoved(since: beginning.snapshot)
     else { return nil }
     return Outlook(task.scene(of: stage.console)).seconds(until: task.marks.flatMap(\.checks))
@@ -24,7 +24,7 @@ extension Quiz {
   }
 
   mutating func mentionStoppedClock(after line: String) {
-    guard stage.rules.allowsForBackOffs, !stage.isHeadless, isAtShell else { return }
+    guard !stage.isHeadless, isAtShell else { return }
     var clock: StoppedClock = stoppedClock
     let advice: Message? = clock.advice(after: line, in: stage.console) { neededWait }
     stoppedClock = clock

@@ -25,6 +25,7 @@
   - {run: kubectl api-resources, lacks: metrics, exit: 0}
 
 - id: api-service-without-an-api-server
+  kubernetes: "1.32"
   source: kube-aggregator's available controller
   files:
     api.yaml: |

@@ -196,6 +196,7 @@
     err: 'defaultRequest\[cpu\]: Invalid value: "2": default request value 2 is greater than default limit value 1'
 
 - id: older-validation
+  kubernetes: "1.32"
   source: Run on a Kubernetes 1.32.13 control plane.
   files: *workloads
   steps:

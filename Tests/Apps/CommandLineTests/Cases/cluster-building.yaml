@@ -20,6 +20,7 @@
     - {run: sleep 20; kubectl get nodes, out: node-1 +Ready}
 
 - id: validate-a-configuration
+  kubernetes: "1.32"
   source: kubeadm 1.34.3, config print and config validate; isAllowedFlag in cmd/kubeadm/app/apis/kubeadm/validation
   steps:
     - {run: kubeadm config print init-defaults | tee a.yaml, out: ['advertiseAddress: 1\.2\.3\.4', 'taints: null', '\n---\napiServer: \{\}', 'kubernetesVersion: 1\.32\.0']}

@@ -1,4 +1,5 @@
 - id: status-shows-how-a-unit-exited
+  kubernetes: "1.32"
   source: systemd, src/systemctl/systemctl-show.c
   world: kubeadm
   steps:

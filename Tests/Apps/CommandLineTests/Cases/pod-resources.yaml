@@ -129,6 +129,7 @@
   - {run: kubectl apply -f rules.yaml, notes: ['Container.restartPolicy\b', Container.restartPolicyRules]}
 
 - id: none-of-it-in-1-32
+  kubernetes: "1.32"
   source: the feature gates of Kubernetes 1.32
   files: {pod.yaml: *shared, rules.yaml: *rules}
   steps:

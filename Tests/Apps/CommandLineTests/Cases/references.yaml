@@ -1,4 +1,5 @@
 - id: autoscaler-target
+  kubernetes: "1.32"
   world: single
   source: reconcileAutoscaler in pkg/controller/podautoscaler/horizontal.go; client-go restmapper/discovery.go
   steps:

@@ -1,4 +1,5 @@
 - id: before-1.33
+  kubernetes: "1.32"
   source: kubectl and kube-apiserver 1.32
   files: &files
     db.yaml: |

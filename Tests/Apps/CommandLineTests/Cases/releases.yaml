@@ -1,4 +1,5 @@
-- id: scripts-keep-1.32
+- id: kubectl-1.32
+  kubernetes: "1.32"
   source: kubectl 1.32.3
   steps:
   - {run: kubectl version, out: ['Client Version: v1\.32\.4', 'Server Version: v1\.32\.13']}
@@ -7,6 +8,11 @@
   - {run: kubectl get serviceaccount, out: '^NAME +SECRETS +AGE'}
   - {run: kubectl get servicecidrs, err: resource type, exit: 1}
   - {run: kubectl delete deployment web, out: '"web" deleted$'}
+
+- id: a-script-gets-the-newest-release
+  source: kubectl 1.36
+  steps:
+  - {run: kubectl version, out: 'Server Version: v1\.36\.'}
 
 - id: kubectl-1.34
   source: kubectl 1.34.3

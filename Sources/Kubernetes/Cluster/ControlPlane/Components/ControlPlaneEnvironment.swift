@@ -14,7 +14,6 @@ protocol ControlPlaneEnvironment {
   var unitLog: UnitLog { get set }
   var limitations: LimitationLog { get set }
   var now: Instant { get }
-  var switches: Switches { get }
   var interpreter: any Interpreter { get }
 
   func listener(on address: String, _ port: UInt16, from place: Place) -> (

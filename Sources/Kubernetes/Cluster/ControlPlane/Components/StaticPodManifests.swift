@@ -123,14 +123,7 @@ enum StaticPodManifests {
         guard let pod = try env.staticPodReader(on: node).staticPod(inFile: path) else { continue }
         guard let resource = refusedReference(of: pod, on: node, env) else {
           // The kubelet reads the files in name order into a store that is keyed by the pod's name.
-          // Lessons, exams and replays of older transcripts report a note about the duplicate instead.
-          if env.switches.lastManifestWins {
-            pods.removeAll { $0.key == pod.key }
-          } else if pods.contains(where: { $0.key == pod.key && $0.uid != pod.uid }),
-            let note = KubeletLimitations.staticPods["a backup", shownAs: path]
-          {
-            env.limitations.report(note)
-          }
+          pods.removeAll { $0.key == pod.key }
           pods.append(pod)
           continue
         }

@@ -2,23 +2,14 @@
 package struct HintState: Sendable {
   /// The ID of the hint that was shown last.
   package private(set) var last: String?
-  /// The hints that `hint` skips under the rules before 0.6.0.
-  private var given: Set<String> = []
   /// The hints that appeared automatically. Each does so only once.
   private var unasked: Set<String> = []
-
-  func wasGiven(_ id: String) -> Bool { given.contains(id) }
 
   func appearedUnasked(_ id: String) -> Bool { unasked.contains(id) }
 
   mutating func didShow(_ id: String) { last = id }
 
-  mutating func didGive(_ id: String) { given.insert(id) }
-
-  mutating func didAppearUnasked(_ id: String) {
-    given.insert(id)
-    unasked.insert(id)
-  }
+  mutating func didAppearUnasked(_ id: String) { unasked.insert(id) }
 
   /// After `reset`, the same mistake triggers its hint again.
   mutating func restartStep() { unasked = [] }

@@ -1,5 +1,3 @@
-import Scoring
-
 /// The state of a `visit` command, which reopens one or more earlier steps.
 struct Visit: Sendable {
   /// The lesson as the learner left it, to restore when the visit ends. It has no visit of its own.
@@ -16,11 +14,11 @@ struct Visit: Sendable {
   mutating func takeNextStep() -> Int? { remaining.isEmpty ? nil : remaining.removeFirst() }
 
   /// The saved lesson's score, improved by what the learner earned during the visit.
-  func score(after visited: Score, _ rules: Rules) -> Score {
+  func score(after visited: Score) -> Score {
     var kept: Score = savedLesson.score
     for (index, result) in visited.steps.enumerated() {
       // Hints and solutions that a visit shows for an unfinished step are charged too.
-      let isOpen: Bool = rules.chargesVisitsToOpenSteps && kept.steps[index].state == .open
+      let isOpen: Bool = kept.steps[index].state == .open
       let guesses: [Int: Bool] = kept.steps[index].guesses.merging(result.guesses) { $0 || $1 }
       if isOpen || result.isBetter(than: kept.steps[index]) { kept.steps[index] = result }
       kept.steps[index].guesses = guesses

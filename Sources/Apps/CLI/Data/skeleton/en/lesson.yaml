@@ -6,7 +6,6 @@ title: Scale a Deployment
 summary: Change the number of replicas and watch the pods follow.
 minutes: 5
 kubernetes: "1.36"
-hostedDNS: true
 # Every task also refuses a fix that dies with its pods, extra permissions, and damage to other objects.
 guards: true
 

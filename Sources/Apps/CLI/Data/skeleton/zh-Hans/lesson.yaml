@@ -6,7 +6,6 @@ title: 为 Deployment 扩容
 summary: 修改副本数，观察 Pod 如何随之变化。
 minutes: 5
 kubernetes: "1.36"
-hostedDNS: true
 # 每个任务还会拒绝这些做法：Pod 重建后就失效的修复、多余的权限、对其他对象的破坏。
 guards: true
 

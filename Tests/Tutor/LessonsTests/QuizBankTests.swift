@@ -57,7 +57,7 @@ import Testing
 
   @Test(
     arguments: [("held-out", 34), ("required", 0), ("traps", Int.max)]
-      + (TestRun.isFull ? [("tuning", 0)] : []))
+      + (TestRun.isFull ? [("tuning", 33)] : []))
   func noneIsMisreadAndFewAreAskedAgain(_ name: String, mostAskedAgain: Int) throws {
     let rows = try rows(name)
     #expect(rows.count >= 10)

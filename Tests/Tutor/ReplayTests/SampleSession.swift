@@ -1,5 +1,6 @@
 import Cluster
 import Console
+import LessonContent
 import Lessons
 import Replay
 import TranscriptFormat
@@ -45,8 +46,10 @@ enum SampleSession {
 
   static func replay(_ text: String) throws -> Replay {
     let transcript = try Transcript(parsing: text)
-    _ = try transcript.replayable()
-    var replay = Replay(transcript, session: console)
+    let world = try LessonStart(recorded: transcript.replayable().setup["world"] ?? .null)
+    var session = Console(world.setup)
+    session.settings.typingTime = Console.sandboxTypingTime
+    var replay = Replay(transcript, session: session)
     replay.finish()
     return replay
   }

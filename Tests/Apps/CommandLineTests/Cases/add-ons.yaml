@@ -1,4 +1,5 @@
 - id: metrics-server-down
+  kubernetes: "1.32"
   full: true
   source: kube-aggregator's available controller; client-go discovery/aggregated_discovery.go; kubectl api-resources
   world: kubeadm

@@ -90,6 +90,7 @@
       notes: kube-apiserver --authorization-mode
 
 - id: kubeadm-commands-and-flags
+  kubernetes: "1.32"
   full: true
   source: kubeadm 1.32 --help
   world: kubeadm

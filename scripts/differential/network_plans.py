@@ -185,3 +185,31 @@ def sequence(seed: int) -> list[Step]:
         else:
             steps.insert(max(index, other) + 1, disturbance(plan))
     return steps + observations(plan)
+
+
+def loop(plan: Plan, number: int) -> list[Step]:
+    """Commands that may close a loop of bridges, routes or tunnels."""
+    machine, ip, device = plan.chance.choice(plan.links)
+    target, via = plan.chance.choice(plan.targets), plan.chance.choice(plan.targets)
+    remote = "192.168.56.12" if machine == "node1" else "192.168.56.11"
+    pair = f"ip link add a{number} type veth peer name b{number}"
+    tunnel = f"ip link add t{number} type vxlan id {number + 50} remote {remote} dstport 4789"
+    lines = [
+        f"{pair}; ip link set a{number} master br0 up; ip link set b{number} master br0 up",
+        f"{tunnel}; ip link set t{number} master br0 up",
+        f"{ip} route replace {target} via {via}",
+        f"{ip} route replace default via {via}",
+        f"ip route replace {remote} via {via}",
+        f"{ip} route replace {remote} dev {device}",
+        "ip link set eth0 master br0",
+    ]
+    line = plan.chance.choice(lines)
+    return [Step(node, line.replace(remote, f"192.168.56.1{2 - index}")) for index, node in enumerate(NODES)]
+
+
+def looping_sequence(seed: int) -> list[Step]:
+    """A real kernel may storm forever on these, so they are run only on the model."""
+    plan = Plan(random.Random(seed))
+    TOPOLOGIES[seed % len(TOPOLOGIES)](plan)
+    loops = [step for number in range(4) for step in loop(plan, number)]
+    return plan.steps + loops + [step for step in observations(plan) if "ping" in step.line]

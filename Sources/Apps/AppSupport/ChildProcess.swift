@@ -9,6 +9,11 @@ package final class ChildProcess {
   private var lines: LineBuffer
   private var termination: Subprocess.Termination?
 
+  private static let workerVariable: String = "KUBESTEP_WORKER"
+
+  /// True in a child, whose parent reports it if it crashes.
+  package static var isWorker: Bool { CurrentProcess.environment[workerVariable] != nil }
+
   /// The read end of the child's standard output, for `poll`.
   package var output: FileDescriptor { lines.file }
 
@@ -16,6 +21,7 @@ package final class ChildProcess {
     var environment: [String: String] = CurrentProcess.environment
     // A crash backtrace takes seconds to produce and would not be used.
     environment["SWIFT_BACKTRACE"] = "enable=no"
+    environment[Self.workerVariable] = "1"
     do {
       let fromChild = try FileDescriptor.pipe()
       let toChild = try FileDescriptor.pipe()

@@ -93,7 +93,11 @@ package enum Disk {
   /// Creates a file and never overwrites one; returns the system's error on failure.
   package static func put(_ path: String, _ bytes: [UInt8]) -> Text? {
     let options: [FileDescriptor.Option] = [.writeOnly, .create, .exclusive, .noFollow]
-    do { try FileDescriptor.open(path, options, mode: 0o644).write(bytes) } catch {
+    let file: FileDescriptor
+    do { file = try .open(path, options, mode: 0o644) } catch { return error.text }
+    do { try file.write(bytes) } catch {
+      // A partial file would block the retry.
+      FileSystem.removeFile(path)
       return error.text
     }
     return nil

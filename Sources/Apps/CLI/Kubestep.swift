@@ -60,6 +60,7 @@ package enum Main {
     // A sandbox can be large and runs its lines on other threads. They must allocate from the main
     // malloc arena, the only one that `LargeHeap` prepares.
     if arguments.first == "sandbox" { ch_use_one_arena() }
+    if !ChildProcess.isWorker { CrashNotice.install("\n" + crashNotice + "\n") }
     WarmUp.start(for: arguments.first ?? "learn")
     CurrentProcess.ignoreBrokenPipes()
     CurrentProcess.reserveStandardStreams()
@@ -97,6 +98,12 @@ package enum Main {
       if status != 0, opensPrompt(arguments) { TypeAhead.discardAtExit() }
       throw error
     }
+  }
+
+  private static var crashNotice: String {
+    localized(
+      "kubestep \(engineVersion) crashed. Start it again to continue: saved progress has every input but the last. Please report the bug with that input and your transcript.",
+      "kubestep \(engineVersion) 崩溃了。重新启动即可继续：除最后一条输入外，已保存的进度都还在。请附上这条输入和会话记录报告此问题。")
   }
 
   /// Moves the options that precede a subcommand after it, where the parser expects them.

@@ -2,7 +2,8 @@
 // the edition of a course that a transcript was recorded on. Start there with `LoadedCourse`.
 //
 // `Privacy` decides which files a session's commands may read. Whatever they read is copied into
-// the transcript, which the learner may hand in, so personal credentials are refused.
+// the transcript, which the learner may hand in, so personal credentials are refused, and other
+// likely secrets need the learner's consent.
 //
 // A file enters a transcript only as an `Admitted` value, which only `ReadPolicy.swift` can create.
 // That value carries the paths that the `transcript` command lists. A front end only says where

@@ -36,10 +36,10 @@ package protocol FrontEnd {
   func announce(_ notice: String)
   /// Opens an editor and returns its result. If this returns nil, the editor is still open, and the
   /// line waits for `SessionDriver.finishEdit`.
-  func edit(_ edit: Edit, _ language: Language) -> File?
-  /// Asks whether to keep waiting for a loop. If this returns nil, the reply comes later, and the
-  /// line waits for `SessionDriver.finishWait`.
-  func askToKeepWaiting(_ language: Language) -> Bool?
+  func edit(_ edit: Edit, in drafts: EditorDrafts, _ language: Language) -> File?
+  /// Returns the reply to a question. If this returns nil, the reply comes later, and the line waits
+  /// for `SessionDriver.finishPause`.
+  func ask(_ pause: Pause, _ language: Language) -> Bool?
   /// Creates a file on the learner's disk, and returns nil on success.
   func write(_ bytes: [UInt8], to path: String, _ language: Language) -> WriteFailure?
 

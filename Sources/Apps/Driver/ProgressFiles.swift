@@ -14,7 +14,7 @@ import Tree
 ///
 /// `selectors.2.cast` is the second attempt at the lesson `selectors`, and `selectors.2.1.cast` is
 /// the same attempt continued in another window. Other kinds of session use their kind, such as
-/// `exam`, in place of the lesson's ID.
+/// `exam`, in place of the lesson's ID. An empty `exam.2.cast.abandoned` marks an abandoned attempt.
 package struct ProgressFiles {
   /// One recording.
   package struct Attempt {
@@ -33,6 +33,11 @@ package struct ProgressFiles {
     package var isUntouched: Bool { transcript.lines.isEmpty }
     package var isComplete: Bool { transcript.lines.last?.record.isComplete ?? false }
     package var hasPassed: Bool { progress.state == .passed }
+    /// True for unfinished practice that the learner has replaced by starting over.
+    var isAbandoned: Bool { Disk.isRegularFile(path + ".abandoned") }
+    func abandon() { _ = Disk.put(path + ".abandoned", []) }
+    /// True while a session holds the file's lock.
+    package var isInUse: Bool { (try? FileDescriptor.open(path))?.lock() == false }
     /// The time of the last input, in Unix seconds.
     var date: Int64 { transcript.lines.last.map(transcript.date) ?? transcript.startDate }
 
@@ -168,7 +173,7 @@ package struct ProgressFiles {
   /// - Parameter isBrief: true to skip the recorded output and digests, which is much faster.
   package func attempts(_ lesson: String, _ language: Language, isBrief: Bool = false) -> [Attempt]
   {
-    names(lesson).compactMap { read(folder + "/" + $0, $1, language, isBrief: isBrief) }
+    names(lesson).compactMap { read(folder + "/" + $0, $1, isBrief: isBrief) }
       .filter { !$0.isUntouched }
       .sorted {
         $0.extent == $1.extent ? $0.modificationTime > $1.modificationTime : $0.extent > $1.extent
@@ -180,26 +185,29 @@ package struct ProgressFiles {
     let names: [(name: String, number: Int)] = names(lesson)
     return Set(names.map(\.number)).sorted(by: >).lazy.compactMap { number in
       names.filter { $0.number == number }
-        .compactMap { read(folder + "/" + $0.name, number, CLIMessages.language, isBrief: false) }
+        .compactMap { read(folder + "/" + $0.name, number, isBrief: false) }
         .max {
           $0.extent == $1.extent ? $0.modificationTime < $1.modificationTime : $0.extent < $1.extent
         }
     }.first { _ in true }
   }
 
-  /// Reads an attempt. An unusable file is renamed, with a warning.
-  private func read(_ path: String, _ number: Int, _ language: Language, isBrief: Bool) -> Attempt?
-  {
+  /// Reads an attempt. A file that is no transcript is renamed, with a warning.
+  private func read(_ path: String, _ number: Int, isBrief: Bool) -> Attempt? {
     // A full disk leaves an empty file.
-    guard let text = try? Disk.transcript(at: path), !text.isEmpty else { return nil }
+    guard let text = Self.text(at: path), !text.isEmpty else { return nil }
     do throws(TranscriptError) {
       return try Attempt(path: path, number: number, text: text, isBrief: isBrief)
     } catch {
-      let backupPath = Disk.setAside(path)
-      Output.message(
-        Text(
-          "kubestep: progress cannot be used: \(error.message.english). It is kept as \(backupPath).\n",
-          "kubestep：进度无法使用：\(error.message.chinese)。已保留为 \(backupPath)。\n")[language])
+      UnusableProgress.report(path, error.message, keptAs: Disk.setAside(path))
+      return nil
+    }
+  }
+
+  /// Reports a file that exists but cannot be read. It keeps its name, because the cause may pass.
+  private static func text(at path: String) -> String? {
+    do { return try Disk.transcript(at: path) } catch {
+      if ![.notFound, .notDirectory].contains(error) { UnusableProgress.report(path, error.text) }
       return nil
     }
   }
@@ -265,7 +273,11 @@ package struct ProgressFiles {
 
   /// Reads a lesson's progress in the format of release 0.2, which has results but no inputs.
   func legacyProgress(_ lesson: String) -> (isComplete: Bool, items: [ScoredItem])? {
-    Disk.read(folder + "/" + lesson + ".json").text.flatMap(Format1.progress)
+    let path: String = folder + "/" + lesson + ".json"
+    guard let text = Self.text(at: path) else { return nil }
+    if let progress = Format1.progress(text) { return progress }
+    UnusableProgress.report(path, Text("the file is damaged", "文件已损坏"))
+    return nil
   }
 }
 

@@ -59,6 +59,7 @@ package enum RecordFile {
     guard let file = try Disk.at(path, { try TranscriptFile.reopen(path, after: length) }) else {
       throw TranscriptFile.inUse(path)
     }
+    file.makePrivate()
     file.write(String(decoding: attempt.wholeText.utf8.dropFirst(length), as: UTF8.self))
     return file
   }

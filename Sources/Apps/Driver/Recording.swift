@@ -30,6 +30,11 @@ package final class Recording {
   private(set) var lastDate: Int64
   /// True if this build has recorded an input that no provisional points follow.
   private var endsWithInput: Bool = false
+  /// The transcript's size in bytes.
+  private var size: Int = 0
+
+  /// False if the session has no transcript, or no longer adds to it.
+  var isWritten: Bool { !files.isEmpty }
 
   /// The paths of the files that have the complete recording.
   package var paths: [String] { files.filter { $0.problem == nil }.map(\.path) }
@@ -73,6 +78,7 @@ package final class Recording {
     diskFiles = RecordedFiles(transcript)
     requests = RequestLog(transcript)
     inputCount = transcript.lines.count
+    size = transcript.resumeOffset
     endsWithInput = transcript.isFromThisEngine && transcript.claimedItems == nil
     sync()
   }
@@ -82,6 +88,7 @@ package final class Recording {
   private func write(_ lines: [String]) {
     guard !lines.isEmpty, !files.isEmpty else { return }
     let text = lines.map { $0 + "\n" }.joined()
+    size += text.utf8.count
     for file in files { file.write(text) }
   }
 
@@ -100,6 +107,7 @@ package final class Recording {
   /// answer in the learner's own words.
   func typed(_ line: String, as reading: String?, _ session: inout any Session) {
     lastDate = SystemClock.unixTime
+    deferredFiles.budget.begin(used: isWritten ? size : 0)
     write(
       recorder.typed(
         line, &session, at: now, date: lastDate, request: requests.record(),

@@ -24,8 +24,6 @@ package struct Resumption {
   private(set) var isRestart: Bool = false
   /// The first input whose exit code has changed since the session was last open.
   private let changedExit: (divergence: Divergence, item: Int)?
-  /// True if Ctrl-C stopped the replay.
-  let wasInterrupted: Bool
   /// The last 50 inputs with their output, for a front end that shows the session's history.
   private(set) var recentTurns: [Turn] = []
   let start: SessionStart
@@ -33,8 +31,10 @@ package struct Resumption {
   /// The session's opening output, if the transcript does not contain it yet.
   private let unrecordedScreen: String
 
-  /// Returns nil if the session cannot be continued.
-  package init?(_ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language) {
+  /// Returns nil if the session cannot be continued, and throws if Ctrl-C stops the replay.
+  package init?(_ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language)
+    throws
+  {
     let transcript = attempt.transcript
     // Only the last part is replayed, on the edition (version of the course) that it continues on.
     guard let part = transcript.parts.last,
@@ -67,14 +67,19 @@ package struct Resumption {
       // A reopened exam does not show its earlier results.
       if replay.session.mode == .exam, replay.session.isOver, !replay.isAtEnd { recentTurns = [] }
     }
-    wasInterrupted = !replay.isAtEnd
     progress.finish()
+    guard replay.isAtEnd else {
+      throw ExitError(
+        Text(
+          "stopped restoring; your progress is unchanged. To start over instead, add --fresh",
+          "已停止恢复，进度保持不变。如需从头开始，请加上 --fresh"), status: 130)
+    }
     session = replay.session
     deferredFiles = replay.deferredFiles
     let wasReported: Bool = transcript.hasUpgrade && start.provenance == part.start.provenance
     changedExit = wasReported ? nil : replay.exitDivergence
     let hasOtherPoints: Bool = !session.items.hasSamePoints(as: transcript.items)
-    if wasInterrupted ? start.kind == "lesson" : hasOtherPoints && start.canRestart {
+    if hasOtherPoints, start.canRestart {
       start.carried = transcript.items
       guard let restarted = try? factory.session(start, attempt.path, on: current) else {
         return nil
@@ -83,7 +88,7 @@ package struct Resumption {
       isRestart = true
       // The replayed turns would show other results than the ones that count.
       if start.kind == "quiz" { recentTurns = [] }
-    } else if wasInterrupted || start.kind == "interview" && hasOtherPoints {
+    } else if hasOtherPoints, start.kind == "interview" {
       return nil
     }
     self.attempt = attempt
@@ -156,7 +161,7 @@ package struct Resumption {
   /// The notice for the learner if the session is not as they left it.
   var note: Text? {
     switch session.mode {
-    case .lesson: isRestart ? restartNote : nil
+    case .lesson: isRestart ? Self.restartNote : nil
     case .quiz: isRestart ? Self.keptQuizNote : nil
     case .exam where session.isOver: rescoredExamNote
     case .exam, .sandbox: changedExitNote
@@ -164,15 +169,9 @@ package struct Resumption {
     }
   }
 
-  private var restartNote: Text {
-    let reason =
-      wasInterrupted
-      ? Text("Stopped restoring.", "已停止恢复。")
-      : Text("This lesson has changed since you started it.", "这一课在你开始之后有更新。")
-    return Text(
-      reason.english + " You keep your points and continue in a fresh cluster.",
-      reason.chinese + "已得的分数会保留，接下来在新的集群中继续。")
-  }
+  private static let restartNote = Text(
+    "This lesson has changed since you started it. You keep your points and continue in a fresh cluster.",
+    "这一课在你开始之后有更新。已得的分数会保留，接下来在新的集群中继续。")
 
   private static let keptQuizNote = Text(
     "This quiz has changed since you started it. You keep the results of the questions that you answered.",

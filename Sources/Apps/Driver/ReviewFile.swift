@@ -19,17 +19,17 @@ package final class ReviewFile {
     }
     let folder = ProgressFiles(learner: learner).folder
     Disk.makeFolder(folder)
-    let path = folder + "/review.json"
-    self.path = path
-    guard let text = Disk.read(path).text else { return }
-    if let saved = ReviewSchedule(text) {
-      schedule = saved
-    } else {
-      let backupPath = Disk.setAside(path)
-      CLIMessages.warn(
-        path: path,
-        Text("invalid review history; moved to \(backupPath)", "复习记录无效，已移至 \(backupPath)"))
-    }
+    path = folder + "/review.json"
+    do { try load() } catch { CLIMessages.warn(path: path, error.text) }
+  }
+
+  private func load() throws(SystemError) {
+    guard let path, (try? FileStatus(of: path)) != nil else { return }
+    if let saved = ReviewSchedule(try Disk.text(at: path)) { return schedule = saved }
+    let backupPath: String = Disk.setAside(path)
+    CLIMessages.warn(
+      path: path,
+      Text("invalid review history; moved to \(backupPath)", "复习记录无效，已移至 \(backupPath)"))
   }
 
   /// Days since 1970, in the learner's own time zone.
@@ -43,12 +43,21 @@ package final class ReviewFile {
   /// - Parameter scores: all of the session's scores so far, in order.
   @MainActor package func record(_ scores: [(id: String, score: Int)]) {
     guard scores.count > recordedCount else { return }
-    for (id, score) in scores[recordedCount...] {
-      schedule.record(id, score: score, on: Self.today)
-    }
-    recordedCount = scores.count
     guard let path else { return }
-    do { try AtomicFile.write(schedule.text, to: path) } catch {
+    do throws(SystemError) {
+      // Another window may write the file at any time.
+      let folder: FileDescriptor = try .open(Disk.folder(of: path), [.directory])
+      _ = folder.lock(waiting: true)
+      defer { folder.unlock() }
+      try load()
+      var updated: ReviewSchedule = schedule
+      for (id, score) in scores[recordedCount...] {
+        updated.record(id, score: score, on: Self.today)
+      }
+      try AtomicFile.write(updated.text, to: path)
+      schedule = updated
+      recordedCount = scores.count
+    } catch {
       UnsavedWork.addReviewHistory(path, error.text)
     }
   }

@@ -34,7 +34,8 @@ extension SessionDriver {
     ) { search(in: $0).value }
     if !offeredTitles.contains(question) || !reply.titles.isEmpty { offeredTitles = reply.titles }
     reply.spans.forEach(frontEnd.show)
-    if !question.isEmpty {
+    // The reply may quote a secret that only the copy of the session has read.
+    if !question.isEmpty, policy.unaskedCopy == nil {
       recording.question(question, typed: line, reply: reply.spans.map(\.text).joined(), session)
     }
     return reply.command.map { runCommand(in: $0) ?? take($0) } ?? reply.exit

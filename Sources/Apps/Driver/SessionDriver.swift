@@ -22,7 +22,7 @@ import struct Cluster.Edit
 /// This file runs a line: `take` submits it, advances the session in batches of events, and
 /// supplies the files and edits that it waits for. The extensions classify input (`+Input`), run
 /// the driver's own commands (`+Commands`, `+Reports`), answer questions (`+Questions`) and ask
-/// about long loops (`+LongWaits`).
+/// about long loops and secrets (`+Pauses`).
 @MainActor
 package final class SessionDriver<Front: FrontEnd> {
   package enum Ending: Hashable {
@@ -61,6 +61,7 @@ package final class SessionDriver<Front: FrontEnd> {
   package var progressReport: ((Language, _ choice: String?) throws -> ProgressReport)?
   /// The new file in the progress folder. It is deleted at the end if no line was recorded.
   var newProgressFile: TranscriptFile?
+  package internal(set) var drafts = EditorDrafts(of: "playback", in: ProgressFiles())
   /// The options, such as `--learner`, that suggested kubestep commands need. They must stay out of
   /// the recorded output.
   package var courseOptions: [String] = []
@@ -69,8 +70,10 @@ package final class SessionDriver<Front: FrontEnd> {
   package var transcriptNotice: Text?
   /// The editor that the current line waits for.
   package private(set) var openEdit: Edit?
-  /// True while the current line waits for the decision whether to continue a loop.
-  package private(set) var isAtLongWait: Bool = false
+  /// The question that the current line waits for.
+  package private(set) var pause: Pause?
+  /// What the last batch of events ended with, while `pause` holds back its output.
+  private var heldState: Advance?
   private var hasHadLongWait: Bool = false
   /// True if the last line was interrupted or rolled back.
   package var wasCutShort: Bool = false
@@ -178,6 +181,11 @@ package final class SessionDriver<Front: FrontEnd> {
   /// Shows an unrecorded message after the session's pending output.
   package func say(_ message: Message, _ style: Span.Style = .note) {
     flush()
+    show(message, style)
+  }
+
+  /// Like `say`, but leaves the session's output pending.
+  func show(_ message: Message, _ style: Span.Style) {
     let words: Message.Words = message[session.language]
     let line: String = words.plain + "\n"
     let isWrapped: Bool = session.sessionSettings.isTerminal
@@ -211,7 +219,9 @@ package final class SessionDriver<Front: FrontEnd> {
     if !frontEnd.isStateless { followExtension() }
     recording.typed(line, as: reading, &session)
     frontEnd.willRun(line, in: session)
-    policy.begin(line, in: session, isConfined: isAssignment || session.mode.isRestricted)
+    policy.begin(
+      line, in: session, isConfined: isAssignment || session.mode.isRestricted, secrets: secretRule,
+      budget: recording.deferredFiles.budget)
     // Keeping a copy makes each line duplicate the session's history, so keep one only if Ctrl-C
     // can roll the line back.
     running = (reading ?? line, frontEnd.isInteractive ? session : nil)
@@ -228,12 +238,42 @@ package final class SessionDriver<Front: FrontEnd> {
     _ = run(isNew: false)
   }
 
-  /// Continues or stops the line that `isAtLongWait`.
-  package func finishWait(keepsWaiting: Bool) {
-    guard isAtLongWait else { return }
-    isAtLongWait = false
-    if !keepsWaiting { interrupt() }
-    _ = keepsWaiting ? run(isNew: false) : finishLine()
+  /// Continues the line with the reply to `pause`.
+  package func finishPause(isYes: Bool) {
+    guard let pause = pause.take() else { return }
+    if follow(reply: isYes, to: pause) {
+      _ = run(isNew: false)
+    } else if !isSuspended {
+      _ = finishLine()
+    }
+  }
+
+  private var isSuspended: Bool { openEdit != nil || pause != nil }
+
+  /// Asks a question and acts on the reply. Returns false if the line has ended or is paused.
+  private func ask(_ question: Pause) -> Bool {
+    if let secret = question.secret { explain(secret) }
+    guard let isYes = frontEnd.ask(question, session.language) else {
+      pause = question
+      return false
+    }
+    return follow(reply: isYes, to: question)
+  }
+
+  private func follow(reply isYes: Bool, to question: Pause) -> Bool {
+    if let secret = question.secret { policy.answer(secret, isAllowed: isYes) }
+    switch question {
+    case .longWait:
+      if !isYes { interrupt() }
+      return isYes
+    case .secret(_, let request): return supply(file: request)
+    case .copiedSecret:
+      let state: Advance? = heldState.take()
+      if isYes { return proceed(from: state) }
+      return rollBack(
+        Text(
+          "(The command needed that file, so it was rolled back.)", "（这条命令需要读取该文件，因此已撤回。）"))
+    }
   }
 
   private func supply(_ edited: FrontEnd.File) {
@@ -253,7 +293,7 @@ package final class SessionDriver<Front: FrontEnd> {
       let count: Int = session.eventCount
       frontEnd.report(progress: Text("\(count) events", "\(count) 个事件")[session.language])
     }
-    return openEdit == nil && !isAtLongWait ? finishLine() : 0
+    return isSuspended ? 0 : finishLine()
   }
 
   private func finishLine() -> Int32 {
@@ -298,6 +338,10 @@ package final class SessionDriver<Front: FrontEnd> {
           "(Interrupted during an event, so the command was rolled back.)",
           "（在一个事件的中途停止，因此这条命令已撤回，一切恢复到输入之前。）"))
     }
+    if let secret = policy.unaskedCopy {
+      heldState = state
+      return ask(.copiedSecret(secret))
+    }
     let hasPrinted: Bool = flush()
     let isRunning: Bool = if case .finished = state { false } else { true }
     if let limit = frontEnd.exceededLimit(session, isRunning: isRunning) {
@@ -321,14 +365,12 @@ package final class SessionDriver<Front: FrontEnd> {
     switch state {
     case .running, .finished, .cutOff: break
     case .longWait(let wait):
-      let continues: Bool? = keepsWaiting(after: wait, isFirst: !hasHadLongWait)
+      let isAsked: Bool = explain(wait, isFirst: !hasHadLongWait)
       hasHadLongWait = true
-      isAtLongWait = continues == nil
-      if continues == false { interrupt() }
-      return continues == true
-    case .wantsFile(let path): supply(file: path)
+      return !isAsked || ask(.longWait)
+    case .wantsFile(let path): return supply(file: path)
     case .wantsEdit(let edit) where frontEnd.isInteractive:
-      guard let edited = frontEnd.edit(edit, session.language) else {
+      guard let edited = frontEnd.edit(edit, in: drafts, session.language) else {
         openEdit = edit
         return false
       }
@@ -345,19 +387,27 @@ package final class SessionDriver<Front: FrontEnd> {
     flush()
   }
 
-  private func supply(file path: String) {
-    let file: Admitted<ReadPolicy.Response> = read(path)
+  /// Returns false if the line is paused.
+  private func supply(file path: String) -> Bool {
+    guard let file: Admitted<ReadPolicy.Response> = read(path) else {
+      return policy.unaskedRead.map { ask(.secret($0, request: path)) } ?? true
+    }
     let text: String? = file.content.text
     if text?.isEmpty == false, !path.hasSuffix("/"), DiskQuery(request: path) == nil,
       let purpose = session.console.walk(waitingFor: path)?.purpose, purpose.defersContents
     {
-      return session.supply(deferred: recording.deferFile(file, isSecret: purpose.isNamedSecret))
+      let copy: DeferredFile = recording.deferFile(file, isSecret: purpose.isNamedSecret)
+      policy.guardCopy(copy)
+      session.supply(deferred: copy)
+      return true
     }
     recording.record(file)
     session.supply(file: path, text, problem: file.content.problem)
+    return true
   }
 
-  private func read(_ path: String) -> Admitted<ReadPolicy.Response> {
+  /// Returns nil if the learner must be asked first.
+  private func read(_ path: String) -> Admitted<ReadPolicy.Response>? {
     if let page = DocsRequest(request: path) { return docs(page, requestedAs: path) }
     if let problem = writeFiles(requested: path) {
       return Admitted(failing: path, problem: problem)
@@ -406,6 +456,7 @@ package final class SessionDriver<Front: FrontEnd> {
   /// Shows and records the session's pending output. Returns true if there was any.
   @discardableResult
   func flush(isRecorded: Bool = true) -> Bool {
+    guard heldState == nil else { return false }
     let spans: [Span] = session.takeSpans()
     if isRecorded { for span in spans { recording.output(span.text) } }
     (running == nil ? spans : holdingExamResult(in: spans)).forEach(frontEnd.show)

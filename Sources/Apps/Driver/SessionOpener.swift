@@ -96,14 +96,17 @@ package struct SessionOpener<Front: FrontEnd> {
     return try begin(number: number, after: legacy?.isComplete == false ? legacy?.items ?? [] : [])
   }
 
-  /// Starts over, as with `--fresh`.
-  package func restart() throws -> Opened {
-    try beginAnother() ?? resume(restart: .requested) ?? open()
+  /// Starts over, as with `--fresh`. Practice that `resume` would accept is no longer offered.
+  package func restart(abandoning accepts: (SessionStart) -> Bool = { _ in true }) throws -> Opened
+  {
+    try beginAnother(abandoning: accepts) ?? resume(restart: .requested) ?? open()
   }
 
   /// Begins another attempt. Returns nil if the assignment's current attempt must be continued, or
   /// if a quiz or an exam allows only one.
-  package func beginAnother() throws -> Opened? {
+  package func beginAnother(abandoning accepts: (SessionStart) -> Bool = { _ in true }) throws
+    -> Opened?
+  {
     let last: ProgressFiles.Attempt? = isStrict ? lastSaved : nil
     if let assignment, let current = attempts.first {
       let limit: Int? = assignment.window(for: start.learner).attempts
@@ -116,7 +119,13 @@ package struct SessionOpener<Front: FrontEnd> {
             "这份作业只有 \(limit) 次作答机会"))
       }
     }
+    let replaced: [ProgressFiles.Attempt] =
+      assignment == nil && !isLesson
+      ? attempts.filter { $0.isSaved && !$0.isComplete && !$0.isInUse } : []
     let opened: Opened = try begin(restart: .requested)
+    for attempt in replaced where attempt.transcript.start.map(accepts) == true {
+      attempt.abandon()
+    }
     // Delete the previous attempt if it has no input and no other window holds its lock.
     if assignment == nil, let last, last.isUntouched,
       let file = try? FileDescriptor.open(last.path), file.lock()
@@ -183,6 +192,7 @@ package struct SessionOpener<Front: FrontEnd> {
       "This lesson is also open in another window. Both sessions are saved, and next time you resume the one that is further along.",
       "这一课也在另一个窗口中打开。两边都会保存；下次从进度更远的那个继续。")
     let driver: SessionDriver<Front> = try driver(session, recording)
+    driver.policy.resume(resumption.attempt.transcript)
     listCourseFiles(of: resumption.start, in: driver)
     return Opened(
       driver: driver, isResumed: true,
@@ -193,17 +203,16 @@ package struct SessionOpener<Front: FrontEnd> {
     let resumesAny: Bool = isStrict || isLesson
     // A session in which the learner changed nothing is resumed only if there is no other.
     var readOnlySession: Resumption?
-    // A finished attempt supersedes the attempts whose last input came before it began.
-    var supersededUntil: Int64 = .min
     for attempt in attempts where attempt.transcript.start.map(accepts) == true {
-      if !resumesAny, attempt.isComplete {
-        supersededUntil = max(supersededUntil, attempt.transcript.startDate)
+      guard resumesAny || !attempt.isComplete && !attempt.isAbandoned else { continue }
+      guard let resumption = try Resumption(attempt, factory, start.settings.language) else {
+        guard assignment == nil else {
+          throw frontEnd.error(for: .missingQuestions(path: attempt.path))
+        }
+        UnusableProgress.report(
+          attempt.path, Text("the course no longer has its content", "课程中已没有它所用的内容"))
+        if resumesAny { break }
         continue
-      }
-      if attempt.date <= supersededUntil { continue }
-      guard let resumption = Resumption(attempt, factory, start.settings.language) else {
-        guard assignment != nil else { break }
-        throw frontEnd.error(for: .missingQuestions(path: attempt.path))
       }
       if resumesAny || resumption.session.hasActed { return resumption }
       readOnlySession = readOnlySession ?? resumption
@@ -226,6 +235,12 @@ package struct SessionOpener<Front: FrontEnd> {
     let learner: String = start.learner
     driver.courseOptions = factory.options(for: learner)
     driver.progressReport = { try ProgressReport(factory, learner, $0, choice: $1) }
+    if frontEnd.isStateless, let progress {
+      for notice in UnusableProgress.takeNotices(in: progress.folder, of: start.progressName) {
+        frontEnd.announce(notice[session.language])
+      }
+    }
+    driver.drafts = EditorDrafts(of: start.progressName, in: progress ?? ProgressFiles())
     // Freeing a large world is slow.
     if !frontEnd.isStateless { KeptUntilExit.add(driver) }
     return driver

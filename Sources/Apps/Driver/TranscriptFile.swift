@@ -35,11 +35,12 @@ package final class TranscriptFile {
   /// Opens the `--record` file for a new session. Throws if the file has contents or is locked.
   static func named(_ path: String) throws -> TranscriptFile {
     let file = try Disk.at(path) {
-      try FileDescriptor.open(path, [.writeOnly, .create, .append], mode: 0o644)
+      try FileDescriptor.open(path, [.writeOnly, .create, .append], mode: 0o600)
     }
     let status = try Disk.at(path, file.status)
     // A device or a pipe holds nothing that could be lost.
     guard status.size == 0 || !status.isRegular, file.lock() else { throw inUse(path) }
+    if status.isRegular { file.makePrivate() }
     Disk.syncFolder(of: path)
     return TranscriptFile(path, file, isNamed: true)
   }
@@ -120,6 +121,8 @@ package final class TranscriptFile {
     FileSystem.removeTree(folder)
     return nil
   }
+
+  func makePrivate() { file?.makePrivate() }
 
   func remove() { if file != nil { FileSystem.removeFile(path) } }
 

@@ -6,6 +6,8 @@ struct AccessPolicy: Sendable {
   /// The secret that every request's path must contain: 128 random bits in hexadecimal. Nil if the
   /// proxy authenticates users.
   let token: String?
+  /// A second secret, which can be exchanged for the token once. Nil after that.
+  private(set) var ticket: String?
   let acceptsPosts: Bool
   /// Paths that start with this segment, after the token, get 403 Forbidden for every method.
   var forbidden: String?
@@ -13,8 +15,26 @@ struct AccessPolicy: Sendable {
   init(address: ListenAddress?, needsToken: Bool, acceptsPosts: Bool) {
     self.address = address
     self.acceptsPosts = acceptsPosts
-    token =
-      needsToken ? (0..<32).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined() : nil
+    token = needsToken ? Self.makeSecret() : nil
+    ticket = needsToken ? Self.makeSecret() : nil
+  }
+
+  private static func makeSecret() -> String {
+    (0..<32).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined()
+  }
+
+  /// Compares in constant time, so that timing does not reveal the secret.
+  private static func isEqual(_ candidate: Substring, to secret: String) -> Bool {
+    candidate.utf8.count == secret.utf8.count
+      && zip(candidate.utf8, secret.utf8).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
+  }
+
+  /// For a path that starts with the ticket, uses that up and returns the path with the token.
+  mutating func redeem(_ path: String) -> String? {
+    let first: Substring = path.dropFirst().prefix { $0 != "/" }
+    guard let token, let secret = ticket, Self.isEqual(first, to: secret) else { return nil }
+    ticket = nil
+    return "/" + token + path[first.endIndex...]
   }
 
   var bodyLimit: Int { acceptsPosts ? HTTPServer.bodyLimit : 1 << 10 }
@@ -25,11 +45,7 @@ struct AccessPolicy: Sendable {
     let segments: ArraySlice<Substring> =
       path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
     guard let token else { return segments }
-    let index: Int? = segments.prefix(8).firstIndex { candidate in
-      // Compare in constant time, so that timing does not reveal the token.
-      candidate.utf8.count == token.utf8.count
-        && zip(candidate.utf8, token.utf8).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
-    }
+    let index: Int? = segments.prefix(8).firstIndex { Self.isEqual($0, to: token) }
     return index.map { segments[($0 + 1)...] }
   }
 

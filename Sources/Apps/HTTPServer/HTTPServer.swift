@@ -19,6 +19,8 @@ package final class HTTPServer {
 
   /// The root URL, including the token. On a socket, it has nginx's form `http://unix:PATH:/`.
   package let url: String
+  /// Redirects to `url` once. It is for a browser's command line, which other users can read.
+  package let oneTimeURL: String
   /// Shared with the event loop.
   private let listener: FileDescriptor
   /// A byte on this socket wakes the event loop, and closing it ends the loop.
@@ -50,6 +52,7 @@ package final class HTTPServer {
     // The terminal's signals go to the prompt, and SIGPIPE has no effect.
     try DetachedThread.start(blockingSignals: true) { loop.run() }
     url = "http://\(origin)/" + (policy.token.map { $0 + "/" } ?? "")
+    oneTimeURL = "http://\(origin)/" + (policy.ticket.map { $0 + "/" } ?? "")
     listener = socket
     wakeUp = ends.1
   }

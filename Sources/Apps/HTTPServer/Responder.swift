@@ -12,7 +12,7 @@ struct Responder {
     "X-Content-Type-Options": "nosniff", "X-Frame-Options": "DENY",
   ]
 
-  let policy: AccessPolicy
+  private(set) var policy: AccessPolicy
   let handler: HTTPServer.Handler
   private var rateLimit = RateLimit()
 
@@ -29,6 +29,12 @@ struct Responder {
     let path = evhttp_uri_get_path(target).map { String(cString: $0) } ?? ""
     let method = evhttp_request_get_command(request)
     let isPost: Bool = method == EVHTTP_REQ_POST && policy.acceptsPosts
+    if method == EVHTTP_REQ_GET, policy.allows(header, isPost: false),
+      let location = policy.redeem(path)
+    {
+      send(.redirect(location), to: request, on: connection)
+      return true
+    }
     guard evhttp_uri_get_host(target) == nil, let segments = policy.route(of: path),
       policy.allows(header, isPost: isPost)
     else {

@@ -25,10 +25,13 @@ package final class DetachedThread {
     var blocked = sigset_t()
     var previous = sigset_t()
     if blockingSignals { sigfillset(&blocked) }
+    // The kernel skips the handler of a fault whose signal is blocked.
+    for number in CrashNotice.signals { sigdelset(&blocked, number) }
     pthread_sigmask(SIG_BLOCK, &blocked, &previous)
     defer { pthread_sigmask(SIG_SETMASK, &previous, nil) }
     let main: @convention(c) (UnsafeMutableRawPointer?) -> UnsafeMutableRawPointer? = { pointer in
-      if let pointer { Unmanaged<DetachedThread>.fromOpaque(pointer).takeRetainedValue().work() }
+      guard let pointer else { return nil }
+      CrashNotice.covering(Unmanaged<DetachedThread>.fromOpaque(pointer).takeRetainedValue().work)
       return nil
     }
     var id = pthread_t()

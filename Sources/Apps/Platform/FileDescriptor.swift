@@ -111,5 +111,8 @@ package final class FileDescriptor: Sendable {
     flock(rawValue, LOCK_EX | (waiting ? 0 : LOCK_NB)) == 0
   }
 
+  /// Sets the mode to 600, unless the file system has no modes.
+  package func makePrivate() { fchmod(rawValue, 0o600) }
+
   package func unlock() { flock(rawValue, LOCK_UN) }
 }

@@ -7,6 +7,7 @@ package struct SystemError: Error, Equatable {
   package static let notFound = Self(code: ENOENT)
   package static let permissionDenied = Self(code: EACCES)
   package static let fileExists = Self(code: EEXIST)
+  package static let notDirectory = Self(code: ENOTDIR)
   package static let isDirectory = Self(code: EISDIR)
   package static let fileTooLarge = Self(code: EFBIG)
   package static let notSupported = Self(code: ENOTSUP)

@@ -98,8 +98,8 @@ final class WebFrontEnd: FrontEnd {
 
   func announce(_ notice: String) { say(notice) }
 
-  func edit(_ edit: Edit, _ language: Language) -> File? { nil }
-  func askToKeepWaiting(_ language: Language) -> Bool? { nil }
+  func edit(_ edit: Edit, in drafts: EditorDrafts, _ language: Language) -> File? { nil }
+  func ask(_ pause: Pause, _ language: Language) -> Bool? { nil }
 
   func write(_ bytes: [UInt8], to path: String, _ language: Language) -> WriteFailure? {
     guard let store = files else { return .other(SystemError.permissionDenied.text) }

@@ -93,7 +93,7 @@ final class WebSession {
   /// Why the current input waits for the learner; nil if none does.
   var suspension: Outcome? {
     if driver.openEdit != nil { return .editing }
-    return driver.isAtLongWait ? .asking : nil
+    return driver.pause == nil ? nil : .asking
   }
   var isSuspended: Bool { suspension != nil }
   var isOutOfTime: Bool { deadline.map { $0 <= SystemClock.boot.milliseconds } ?? false }
@@ -148,10 +148,12 @@ final class WebSession {
     frontEnd.say(text[driver.session.language], .emphasis)
   }
 
-  /// Ends an open editor without saving its text, and stops a loop that waits for a decision.
+  /// Ends an open editor without saving its text, and answers no to a question that a line waits for.
   private func cancelInput() {
-    while let edit = driver.openEdit { driver.finishEdit((edit.text, "")) }
-    driver.finishWait(keepsWaiting: false)
+    while isSuspended {
+      if let edit = driver.openEdit { driver.finishEdit((edit.text, "")) }
+      driver.finishPause(isYes: false)
+    }
     current = nil
     driver.question = nil
   }
@@ -212,8 +214,8 @@ final class WebSession {
       if let suspension {
         guard let edit, edit.editor == suspensionID else { return suspension }
         current?.edits = edits + 1
-        if driver.isAtLongWait {
-          finishWait(of: input, with: edit.text)
+        if let pause = driver.pause {
+          finish(pause, of: input, with: edit.text)
         } else {
           driver.finishEdit((edit.text, ""))
         }
@@ -239,11 +241,11 @@ final class WebSession {
     return .done(draft: draft)
   }
 
-  private func finishWait(of input: WebInput, with text: String) {
-    let reply = WaitReply(text)
+  private func finish(_ pause: Pause, of input: WebInput, with text: String) {
+    guard let reply = pause.reply(in: text) else { return }
     frontEnd.hasInterrupt = false
-    driver.finishWait(keepsWaiting: reply == .keepWaiting)
-    if case .stop(let command?) = reply {
+    driver.finishPause(isYes: reply == .yes)
+    if case .no(let command?) = reply {
       current = (WebInput(id: input.id, line: command, position: input.position), 0, 0)
     }
   }
@@ -278,7 +280,7 @@ final class WebSession {
   private var suspensionID: String? {
     guard isSuspended, let current else { return nil }
     return "\(current.line)-\(current.edits)-"
-      + SHA256.hex(of: driver.openEdit?.name ?? position).prefix(8)
+      + SHA256.hex(of: driver.openEdit?.name ?? driver.pause?.secret?.path ?? position).prefix(8)
   }
 
   /// Continues in another language, as `learn --lang` does. Closed work stays in its language.
@@ -389,9 +391,10 @@ final class WebSession {
       pending["name"] = .string(edit.name)
       pending["text"] = .string(edit.text)
       state["editor"] = pending
-    } else {
+    } else if let pause = driver.pause {
+      pending["text"] = .string(pause.question[driver.session.language])
       state["question"] = pending
-      state["controls"]?["actions"] = Controls.longWait.tree(driver.session.language)["actions"]
+      state["controls"]?["actions"] = pause.controls.tree(driver.session.language)["actions"]
       state["controls"]?["choices"] = nil
     }
     return state

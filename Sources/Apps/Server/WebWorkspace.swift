@@ -99,7 +99,9 @@ struct WebWorkspace {
   /// The file names of all attempts at the same work.
   private static func siblings(of path: String) -> [String] {
     let name: String = (path.split(separator: "/").last ?? "").prefix { $0 != "." } + "."
-    return (Disk.list(Disk.folder(of: path)) ?? []).filter { $0.hasPrefix(name) }
+    return (Disk.list(Disk.folder(of: path)) ?? []).filter {
+      $0.hasPrefix(name) && $0.hasSuffix(".cast")
+    }
   }
 
   /// A key's latest attempt, unless its solutions are withheld.
@@ -266,7 +268,6 @@ struct WebWorkspace {
     driver.afterLine = { [learner = settings.learner] session in
       let results: [(id: String, score: Int)] = session.reviewScores
       guard results.count > earlier, recording.isSaved else { return }
-      // Another session may have written the file since the last answer.
       ReviewFile(learner, isKept: true).record(Array(results[earlier...]))
       earlier = results.count
     }

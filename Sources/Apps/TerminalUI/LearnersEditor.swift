@@ -1,28 +1,41 @@
 import AppSupport
+import Driver
 import Messages
 import Platform
 import Terminal
 
 import struct Cluster.Edit
 
-/// Opens the learner's real text editor on a temporary copy of a simulated file.
+/// Opens the learner's real text editor on a draft of a simulated file.
 @MainActor
 enum LearnersEditor {
   /// Returns the edited text. On failure, `text` is nil and `problem` is kubectl's error message.
-  static func edit(_ edit: Edit, _ language: Language) -> (text: String?, problem: String) {
-    // The first folder holds the file, and the second holds the stubs of `EditorEnvironment`.
-    var folders: [String] = []
-    defer { for folder in folders { FileSystem.removeTree(folder) } }
+  static func edit(_ edit: Edit, in drafts: EditorDrafts, _ language: Language) -> (
+    text: String?, problem: String
+  ) {
+    var stubFolder: String?
+    defer { stubFolder.map(FileSystem.removeTree) }
     let environment: [String: String]
+    let draft: EditorDrafts.Draft
     do throws(SystemError) {
-      for _ in 0..<2 { folders.append(try FileSystem.makeTemporaryDirectory()) }
+      let folder: String = try FileSystem.makeTemporaryDirectory()
+      stubFolder = folder
       environment = try EditorEnvironment.make(
-        in: folders[1], from: CurrentProcess.environment, language)
+        in: folder, from: CurrentProcess.environment, language)
+      draft = try drafts.open(edit)
     } catch { return (nil, "a temporary file could not be made: \(error.message)") }
-    let path = folders[0] + "/" + edit.name
-    do { try AtomicFile.write(edit.text, to: path) } catch {
-      return (nil, "open \(path): \(error.text.english)")
+    let edited: (text: String?, problem: String) = run(edit, on: draft.path, environment, language)
+    if edited.text == nil, let saved = Disk.read(draft.path).text, saved != edit.text {
+      Output.message(EditorDrafts.notice(about: draft.path)[language] + "\n")
+    } else {
+      draft.remove()
     }
+    return edited
+  }
+
+  private static func run(
+    _ edit: Edit, on path: String, _ environment: [String: String], _ language: Language
+  ) -> (text: String?, problem: String) {
     var (arguments, editor) = command(path, edit.program)
     if !edit.program.isEmpty {
       // If the requested editor, such as `nano`, is missing, try the others.

@@ -93,25 +93,29 @@ package final class TerminalFrontEnd: FrontEnd {
     CLIMessages.message(notice + "\n")
   }
 
-  package func edit(_ edit: Edit, _ language: Language) -> File? {
+  package func edit(_ edit: Edit, in drafts: EditorDrafts, _ language: Language) -> File? {
     progress?.finish()
-    let edited: File = LearnersEditor.edit(edit, language)
+    let edited: File = LearnersEditor.edit(edit, in: drafts, language)
     progress = Progress(profile: printer.profile)
     return edited
   }
 
-  package func askToKeepWaiting(_ language: Language) -> Bool? {
+  package func ask(_ pause: Pause, _ language: Language) -> Bool? {
     progress?.finish()
     defer { progress = Progress(profile: printer.profile) }
-    let prompt = Span(.text, Text("Keep waiting? (yes or no) ", "继续等待吗？（yes 或 no）")[language])
-    guard let reply = lineEditor?.readReply(prompt: printer.styled(prompt)) else { return true }
-    guard case .line(let line) = reply else { return false }
-    if case .stop(let command) = WaitReply(line) {
-      nextLine = command
-      return false
+    let choices = Text(" (yes or no) ", "（yes 或 no）")
+    let prompt = Span(.text, pause.question[language] + choices[language])
+    while let input = lineEditor?.readReply(prompt: printer.styled(prompt)) {
+      guard case .line(let line) = input else { return false }
+      guard let reply = pause.reply(in: line) else { continue }
+      if case .no(let command) = reply {
+        nextLine = command
+        return false
+      }
+      lineEditor?.restoreTypeAhead()
+      return true
     }
-    lineEditor?.restoreTypeAhead()
-    return true
+    return pause == .longWait
   }
 
   package func write(_ bytes: [UInt8], to path: String, _ language: Language) -> WriteFailure? {
@@ -182,6 +186,10 @@ extension TerminalDriver {
     editor?.isWhole = { [unowned self] command, lastLine in
       if isContinuing, !pendingCommand.mayEnd(in: lastLine) { return false }
       return session.driverCommand(in: command) != nil || session.isWhole(command)
+    }
+    if source.isInteractive {
+      // Not wrapped, so that the paths can be copied.
+      for notice in drafts.notices { Output.message(notice[session.language] + "\n") }
     }
     var suggested = SuggestedCommands(saved: suggestsHistory ? editor?.history.lines ?? [] : [])
     while let prompt = nextPrompt() {

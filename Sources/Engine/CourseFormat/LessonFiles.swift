@@ -14,7 +14,7 @@ package struct LessonFiles: Sendable {
   package var list: @Sendable (String) -> [String]? = { _ in nil }
   /// The read policy's filter for a folder that a world loads. Archived revisions and replays have
   /// no filter.
-  package var folderFilter: (@Sendable (_ folder: String) -> WorldFolder.Filter)?
+  package var folderFilter: (@Sendable (_ folder: String, _ isBuild: Bool) -> WorldFolder.Filter)?
   /// The scenarios among `standaloneFolders`, whose `lesson.yaml` and `en.md` are generated.
   package var scenarios: [String: CourseItem] = [:]
   /// Warnings about what was skipped while searching the folder for lessons and scenarios.

@@ -5,12 +5,14 @@ package struct WorldFolder {
   /// A file or folder that is excluded from a world, and therefore from transcripts.
   package struct Omission: Hashable, Sendable {
     package enum Reason: Sendable, CaseIterable {
-      case credential, ignored
+      case credential, ignored, gitIgnored, secret
 
       package var label: Text {
         switch self {
         case .credential: Text("credentials", "凭据")
         case .ignored: Text("in .dockerignore", "已列入 .dockerignore")
+        case .gitIgnored: Text("in .gitignore", "已列入 .gitignore")
+        case .secret: Text("may hold secrets", "可能含有机密信息")
         }
       }
     }
@@ -30,8 +32,8 @@ package struct WorldFolder {
   package let omissions: [Omission]
 
   /// Returns nil if there are too many files. Excluded files do not count.
-  package init?(at path: String, in course: LessonFiles) {
-    let filter: Filter? = course.folderFilter?(path)
+  package init?(at path: String, in course: LessonFiles, isBuild: Bool) {
+    let filter: Filter? = course.folderFilter?(path, isBuild)
     let isBesideWorldFile: Bool = path.split(separator: "/").last == "."
     var omissions: [Omission] = []
     let paths: [String]? = course.subfolder(path).allPaths(atMost: Self.fileLimit) { inner in

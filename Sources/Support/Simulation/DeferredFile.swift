@@ -38,6 +38,8 @@ package final class DeferredFile: Hashable, Sendable {
     var recordedExcerpt: String = ""
     var usedRanges: Set<Range<Int>> = []
     var isRead: Bool = false
+    /// While true, `onAccess` does not learn of reads, so the content cannot be recorded.
+    var needsConsent: Bool = false
   }
 
   /// The path on the real disk.
@@ -46,10 +48,16 @@ package final class DeferredFile: Hashable, Sendable {
   private let state = Mutex<State>(State())
   /// Called when `access` has something new to record.
   private let onAccess: @Sendable () -> Void
+  /// Called with the content at the first read, which fails if this returns false.
+  private let fits: @Sendable (String) -> Bool
 
-  package init(path: String, _ metadata: Metadata, onAccess: @escaping @Sendable () -> Void) {
+  package init(
+    path: String, _ metadata: Metadata, fits: @escaping @Sendable (String) -> Bool,
+    onAccess: @escaping @Sendable () -> Void
+  ) {
     self.path = path
     self.metadata = metadata
+    self.fits = fits
     self.onAccess = onAccess
   }
 
@@ -64,7 +72,8 @@ package final class DeferredFile: Hashable, Sendable {
   /// The content; nil if neither the transcript nor the disk has this version.
   package func read() -> String? {
     state.withLock { state in
-      if !state.isRead || state.text == nil { onAccess() }
+      if !state.isRead, let text = state.text, !fits(text) { state.text = nil }
+      if !state.needsConsent, !state.isRead || state.text == nil { onAccess() }
       state.isRead = true
       return state.text
     }
@@ -91,6 +100,22 @@ package final class DeferredFile: Hashable, Sendable {
 
   /// Keeps the content in memory, unless a read has already failed.
   package func hold(_ text: String) { state.withLock { if !$0.isRead { $0.text = text } } }
+
+  /// Keeps reads out of the transcript until `resolveConsent`.
+  package func requireConsent() { state.withLock { if !$0.isRead { $0.needsConsent = true } } }
+
+  /// True if a program has read content that may not be recorded yet.
+  package var awaitsConsent: Bool { state.withLock { $0.needsConsent && $0.isRead } }
+
+  /// Without consent, the content is dropped, and so must be every world that has read it.
+  package func resolveConsent(isGiven: Bool) {
+    state.withLock { state in
+      guard state.needsConsent else { return }
+      state.needsConsent = false
+      guard isGiven else { return state = State() }
+      if state.isRead { onAccess() }
+    }
+  }
 
   /// Applies an access from a transcript.
   package func restore(_ access: Access) {

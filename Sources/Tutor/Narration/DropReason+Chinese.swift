@@ -45,6 +45,7 @@ extension DropReason {
     case .malformedVXLAN: "VXLAN 包格式错误"
     case .noVXLANDevice(let vni): "没有 VNI \(vni) 的 VXLAN 设备"
     case .ownFrame: "内层源 MAC 地址属于本机的 VXLAN 设备（环路）"
+    case .loop(let device): "数据包及其副本反复回到 \(device)（环路）"
     case .circularRoute(let remote): "通往隧道对端 \(remote) 的路由又指回了隧道本身（环路）"
     case .malformedICMP: "ICMP 报文格式错误"
     case .echoIgnored: "已忽略回显请求（icmp_echo_ignore_all 为 1）"

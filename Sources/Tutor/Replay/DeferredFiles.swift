@@ -17,6 +17,7 @@ package struct DeferredFiles: Sendable {
   private final class Accessed: Sendable {
     /// Indexes into `all`.
     let indexes = Mutex<Set<Int>>([])
+    let budget = ReadBudget()
   }
 
   private let accessed = Accessed()
@@ -25,6 +26,9 @@ package struct DeferredFiles: Sendable {
   private var byPath: [String: [DeferredFile]] = [:]
 
   package init() {}
+
+  /// The session's budget, which these files share with those that are read at once.
+  package var budget: ReadBudget { accessed.budget }
 
   /// The files of a transcript, with the contents that any of its inputs recorded.
   init(_ transcript: Transcript) {
@@ -45,9 +49,11 @@ package struct DeferredFiles: Sendable {
 
   @discardableResult
   private mutating func insert(_ path: String, _ metadata: DeferredFile.Metadata) -> DeferredFile {
-    let file = DeferredFile(path: path, metadata) { [accessed, index = all.count] in
-      accessed.indexes.withLock { _ = $0.insert(index) }
-    }
+    let file = DeferredFile(
+      path: path, metadata, fits: { [budget] in budget.spend(on: $0, at: path) },
+      onAccess: { [accessed, index = all.count] in
+        accessed.indexes.withLock { _ = $0.insert(index) }
+      })
     all.append(file)
     byVersion[Key(path: file.path, version: file.metadata.version)] = file
     byPath[file.path, default: []].append(file)

@@ -347,3 +347,16 @@ def test_a_long_wait_asks_and_survives_a_reload(page, url):
     press(page, "Stop")
     enter(page, "echo next")
     expect_inputs(page, [loop, "ls kept", loop, "echo next"])
+
+
+def test_a_secret_is_recorded_only_with_consent(page, url, tmp_path):
+    (tmp_path / "a.env").write_text("A=first\n")
+    (tmp_path / "b.env").write_text("B=second\n")
+    visit(page, url, "sandbox")
+    enter(page, "cat a.env b.env")
+    expect(last_turn(page)).to_contain_text("a.env may hold secrets")
+    press(page, "Keep it out")
+    expect(last_turn(page)).to_contain_text("b.env may hold secrets")
+    press(page, "Record it")
+    expect(last_turn(page)).to_contain_text("B=second")
+    expect(last_turn(page)).not_to_contain_text("A=first")

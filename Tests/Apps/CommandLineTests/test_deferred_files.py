@@ -116,7 +116,8 @@ def test_compose_records_only_the_variables_that_it_uses():
     write("broken.env", f"A={SECRET}\nB C=1\n")
     write("Dockerfile", "FROM alpine\nCOPY . /app\n")
     write("compose.yaml", "services: {a: {build: ., environment: [PASSED, U=$URL], command: printenv U PASSED}}\n")
-    rows = sandbox(["docker compose build -q", "docker compose run a", "docker compose --env-file broken.env ps"])
+    lines = ["docker compose build -q", "docker compose run a", "docker compose --env-file broken.env ps"]
+    rows = sandbox(lines, "--allow-read", ".")
     assert NOTICE + ".env (only the variables used)" in rows[0]["notes"]
     assert rows[1]["out"] == "pg://db\n/app\nyes\n"
     assert "line 2: key cannot contain a space" in rows[2]["err"]

@@ -169,10 +169,10 @@ def test_a_walk_that_outlives_its_line_is_still_a_walk(home):
 
 @pytest.mark.parametrize(("language", "why"), [("en", "Credentials and private keys"), ("zh-Hans", "凭据和私钥")])
 def test_a_refusal_says_why_and_how_to_allow_it(home, language, why):
-    rows, notices = sandbox(["cat .netrc"], "--lang", language)
-    assert (rows[0]["err"], rows[0]["exit"]) == ("cat: .netrc: Permission denied\n", 1)
+    rows, notices = sandbox(["cat work/id_ed25519"], "--lang", language)
+    assert (rows[0]["err"], rows[0]["exit"]) == ("cat: work/id_ed25519: Permission denied\n", 1)
     assert why in notices
-    assert f"--allow-read {home}/.netrc" in notices
+    assert f"--allow-read {home}/work/id_ed25519" in notices
 
 
 def test_allow_read_opens_only_what_it_names(home):
@@ -206,7 +206,8 @@ def test_every_prompt_checks_allow_read(command):
         "printf 'FROM alpine\\nCOPY .env /\\n' > Dockerfile; docker build -qt a .; docker run a cat /.env",
     ],
 )
-def test_a_project_secret_works_when_it_is_named(home, line):
+def test_a_project_secret_works_when_it_is_named(home, line, monkeypatch):
+    monkeypatch.setenv("HOME", str(home.parent))
     shutil.copy("app/compose.yaml", ".")
     write("certs/key.pem", key())
     write("certs/cert.pem", CERTIFICATE)

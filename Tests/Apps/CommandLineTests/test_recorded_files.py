@@ -182,7 +182,7 @@ def test_a_build_secret_is_read_only_where_it_is_used(plant, command, step, is_r
     plant(".", {"token.txt": "@"})
     write("Dockerfile", f"FROM alpine\nRUN {step}\n")
     write("compose.yaml", "services: {a: {build: {context: ., secrets: [api]}}}\nsecrets: {api: {file: token.txt}}\n")
-    result = run("sandbox", "--record", "a.cast", lines=[command])
+    result = run("sandbox", "--record", "a.cast", "--allow-read", "token.txt", lines=[command])
     assert result.returncode == 0, result.stderr
     assert bool(plant.recorded(Path("a.cast").read_text())) == is_read
     assert ("token.txt (may hold secrets)" in result.stderr) == is_read

@@ -216,7 +216,7 @@ def test_command_line(monkeypatch):
     Path(write("browser", '#!/bin/sh\necho "$1" > url.new && mv url.new url && kill -INT $PPID\n')).chmod(0o755)
     monkeypatch.setenv("BROWSER", "./browser")
     result = run("web")
-    assert result.returncode == 130 and result.stderr.startswith("kubestep is at " + Path("url").read_text())
+    assert result.returncode == 130 and result.stderr.startswith("kubestep is at " + Path("url").read_text()[:22])
 
 
 def test_transcript_page_typesets_only_what_was_recorded():

@@ -40,9 +40,11 @@ final class MemoryFrontEnd: FrontEnd {
     FileSource(readsDisk: false) { [files] path in files[path].map { ($0, "") } }
   }
 
-  func edit(_ edit: Edit, _ language: Language) -> File? { (editor(edit.text), "") }
+  func edit(_ edit: Edit, in drafts: EditorDrafts, _ language: Language) -> File? {
+    (editor(edit.text), "")
+  }
 
-  func askToKeepWaiting(_ language: Language) -> Bool? { nil }
+  func ask(_ pause: Pause, _ language: Language) -> Bool? { nil }
 
   func write(_ bytes: [UInt8], to path: String, _ language: Language) -> WriteFailure? {
     files[path] = String(decoding: bytes, as: UTF8.self)

@@ -29,7 +29,9 @@ extension ExamCommand {
       path: saved.path, number: number, text: TranscriptFiles.text(saved.path))
     let content: String? = try? factory.identified(saved.start).provenance.content
     guard content == saved.start.provenance.content,
-      var session = chosen.flatMap({ replay(task: $0 - 1, of: saved, attempt.transcript, factory) })
+      var session = try chosen.flatMap({
+        replay(task: $0 - 1, of: saved, attempt.transcript, factory)
+      })
         ?? replay(attempt, factory, language)
     else { return showRecordedReport(attempt.transcript) }
     let profile = TerminalProfile.current()
@@ -49,8 +51,8 @@ extension ExamCommand {
   /// Replays the whole exam. Returns nil unless the replay earns the recorded points.
   @MainActor private func replay(
     _ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language
-  ) -> (any Session)? {
-    guard let session = Resumption(attempt, factory, language)?.session else { return nil }
+  ) throws -> (any Session)? {
+    guard let session = try Resumption(attempt, factory, language)?.session else { return nil }
     return session.items.hasSamePoints(as: attempt.transcript.items) ? session : nil
   }
 

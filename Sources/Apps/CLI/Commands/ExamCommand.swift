@@ -104,7 +104,7 @@ struct ExamCommand: ParsableCommand {
     let opener = TerminalOpener(
       start, factory, profile, progress: savesProgress ? ProgressFiles(learner: learner) : nil,
       record: record)
-    let driver = try fresh ? opener.restart().driver : open(opener, profile, language)
+    let driver = try open(opener, profile, language)
     if json { driver.frontEnd.sink = { _ in } }
     if solve {
       for line in driver.session.referenceInputs ?? [] { driver.take(line) }
@@ -144,6 +144,7 @@ struct ExamCommand: ParsableCommand {
       return isSameTopic && count == saved.chosen.count
         || practice.chooseTasks(topics: topic, count: count, seed: saved.seed) == saved.chosen
     }
+    if fresh { return try opener.restart(abandoning: isRequested).driver }
     guard let opened = try opener.resume(accepts: isRequested) else {
       return try opener.begin().driver
     }

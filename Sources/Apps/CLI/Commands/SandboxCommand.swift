@@ -41,8 +41,13 @@ struct SandboxCommand: ParsableCommand {
       valueName: "1.N")) var kubernetes: String?
   @Option(help: .localized("Random seed.", "随机种子。")) var seed: UInt64?
   @Option(help: .record) var record: String?
-  @Flag(help: .localized("Resume your last sandbox, including its history.", "恢复上次的沙箱及其历史。"))
+  @Flag(
+    help: .localized(
+      "Resume your last sandbox, including its history. This is the default on a terminal.",
+      "恢复上次的沙箱及其历史。在终端中默认如此。"))
   var resume = false
+  @Flag(help: .localized("Start a new sandbox instead of resuming the last one.", "新建沙箱，不恢复上次的沙箱。"))
+  var fresh = false
   @Flag(
     help: .localized(
       "Do not wait for the cluster to settle after a command. Use step and continue to advance time.",
@@ -66,6 +71,9 @@ struct SandboxCommand: ParsableCommand {
   }
 
   @MainActor private func start() throws {
+    guard !resume || !fresh else {
+      throw ExitError(Text("--resume cannot be combined with --fresh", "--resume 不能与 --fresh 同时使用"))
+    }
     try reading.apply()
     let profile = TerminalProfile.current()
     let isSaved = lines.isEmpty && profile.isInputTerminal && !json
@@ -76,24 +84,26 @@ struct SandboxCommand: ParsableCommand {
     LargeHeap.prepare(forNodes: setup.nodes.count)
     var surroundings = SessionSettings(profile, language)
     if json { surroundings.isTerminal = false }
-    let progress = ProgressFiles()
     var start = SessionStart(
       kind: "sandbox", setup: ["manual": .bool(manual)], surroundings: surroundings,
       seed: setup.seed)
     start.embed(world)
     let opener = TerminalOpener(
-      start, SessionFactory(lessons: nil), profile, progress: isSaved || resume ? progress : nil,
+      start, SessionFactory(lessons: nil), profile,
+      progress: isSaved || resume ? ProgressFiles() : nil,
       record: record)
-    let driver = try resume ? resumeSandbox(opener, language) : opener.begin().driver
+    let opened: TerminalOpener.Opened = try open(opener)
+    let driver: TerminalDriver = opened.driver
+    if let note = opened.note { CLIMessages.message(note[language] + "\n") }
     for problem in world.content.objectProblems + driver.session.console.findings.setupProblems {
       CLIMessages.warn(Text("the world's setup is incomplete: \(problem)", "环境准备不完整：\(problem)"))
     }
     driver.frontEnd.viewFeed.show(driver.session)
     if json { throw ExitError(status: JSONLines.run(lines, driver)) }
     if lines.isEmpty {
-      if profile.isInputTerminal, !resume {
-        let hasSavedSandbox = isSaved && !progress.attempts("sandbox", language).isEmpty
-        let text = greeting(setup, language, hasSavedSandbox: hasSavedSandbox)
+      if opened.isResumed || profile.isInputTerminal {
+        let text: String =
+          opened.isResumed ? welcomeBack(opened, language) : greeting(setup, language)
         Output.write(CLIMessages.laidOut(text, columns: profile.columns))
       }
       throw ExitError(status: driver.run(historyName: "sandbox.history", suggestsHistory: true))
@@ -104,9 +114,23 @@ struct SandboxCommand: ParsableCommand {
     throw ExitError(status: status)
   }
 
-  @MainActor private func resumeSandbox(_ opener: TerminalOpener, _ language: Language) throws
-    -> TerminalDriver
-  {
+  @MainActor private func open(_ opener: TerminalOpener) throws -> TerminalOpener.Opened {
+    if resume { return try resumeLast(opener) }
+    // With options that describe a world, only a sandbox of that world is meant.
+    let isPlain: Bool = world == nil && nodes == nil && kubernetes == nil && seed == nil && !manual
+    let isRequested = { (saved: SessionStart) -> Bool in
+      isPlain || ["world", "manual"].allSatisfy { saved.setup[$0] == opener.start.setup[$0] }
+    }
+    if fresh { return try opener.restart(abandoning: isRequested) }
+    // Resuming would copy the earlier history into a file that may be shared.
+    guard record == nil else { return try opener.begin() }
+    // A second window gets a sandbox of its own.
+    let isInUse: Bool =
+      opener.attempts.first { $0.transcript.start.map(isRequested) == true }?.isInUse == true
+    return try (isInUse ? nil : opener.resume(accepts: isRequested)) ?? opener.begin()
+  }
+
+  @MainActor private func resumeLast(_ opener: TerminalOpener) throws -> TerminalOpener.Opened {
     if world != nil || nodes != nil || seed != nil || manual {
       CLIMessages.message(
         localized(
@@ -125,24 +149,18 @@ struct SandboxCommand: ParsableCommand {
           "there is no sandbox to resume; only interactive sessions are saved",
           "没有可恢复的沙箱；只有交互式会话才会保存"))
     }
-    let driver: TerminalDriver = opened.driver
-    if let note = opened.note { CLIMessages.message(note[language] + "\n") }
-    guard lines.isEmpty, !json, opened.note == nil else { return driver }
-    let count = driver.session.eventCount
-    let text = Text(
-      "Your last sandbox, as you left it: \(count) events have happened. undo and back go into its past.\n",
-      "这是你上次离开时的沙箱，已发生 \(count) 个事件。可用 undo 和 back 回到过去。\n")
-    Output.write(CLIMessages.laidOut(text[language], columns: driver.frontEnd.columns))
-    return driver
+    return opened
   }
 
-  private func greeting(_ setup: WorldSetup, _ language: Language, hasSavedSandbox: Bool) -> String
+  @MainActor private func welcomeBack(_ opened: TerminalOpener.Opened, _ language: Language)
+    -> String
   {
-    greeting(setup, language)
-      + (hasSavedSandbox
-        ? Text(
-          "The last one can be opened again: kubestep sandbox --resume\n",
-          "要继续上次的沙箱：kubestep sandbox --resume\n")[language] : "")
+    let count: Int = opened.driver.session.eventCount
+    let state = Text(
+      "Your last sandbox, as you left it: \(count) events have happened. undo and back go into its past.\n",
+      "这是你上次离开时的沙箱，已发生 \(count) 个事件。可用 undo 和 back 回到过去。\n")
+    let advice = Text("To start over, quit and add --fresh.\n", "如需从头开始，请退出后加上 --fresh。\n")
+    return (opened.note == nil ? state[language] : "") + advice[language]
   }
 
   private func greeting(_ setup: WorldSetup, _ language: Language) -> String {

@@ -108,7 +108,8 @@ struct WebCommand: ParsableCommand {
     if hosted { HostedLimits.limitMemory() }
     // Nothing follows the URL on its line, so that a terminal can link it.
     Output.message(localized("kubestep is at \(server.url)\n", "kubestep 的地址：\(server.url)\n"))
-    let start: String = server.url + (folder == nil ? "" : "teacher/")
+    let page: String = folder == nil ? "" : "teacher/"
+    let start: String = server.url + page
     if folder != nil {
       Output.message(localized("The teacher's page is at \(start)\n", "教师页面的地址：\(start)\n"))
     }
@@ -119,7 +120,7 @@ struct WebCommand: ParsableCommand {
           "连接未加密。任何拿到此地址的人都能以你的身份操作。\n"))
     }
     if !hosted { CLIMessages.message(localized("Press Ctrl-C to stop.\n", "按 Ctrl-C 结束。\n")) }
-    if !options.noOpen, !hosted, socket == nil { BrowserLauncher.open(start) }
+    if !options.noOpen, !hosted, socket == nil { BrowserLauncher.open(server.oneTimeURL + page) }
     tutor.serve(notifying: server)
   }
 

@@ -103,9 +103,7 @@ package final class Editions {
     let installed = Result { try self.installed(for: start) }
     let current = try? installed.get()
     if let current, current.digest == content { return [current] }
-    if let unfiltered = unfiltered(for: start, installed: current), unfiltered.digest == content {
-      return [unfiltered]
-    }
+    if let unfiltered = unfiltered(for: start, installed: current) { return [unfiltered] }
     let archived = try revisions(for: start).reversed()
     // A transcript identifies its content by a digest or, if it is old, only by a release.
     let named = archived.first {
@@ -133,15 +131,19 @@ package final class Editions {
     return editions.isEmpty ? [try installed.get()] : editions
   }
 
-  /// The installed content, including the files that `WorldFolderRules` omits from its worlds; nil
-  /// if none are omitted.
+  /// The transcript's content, if that is the installed content with files that `WorldFolderRules`
+  /// omits. The worlds of 0.10.0 kept the first group of files, and earlier ones kept all.
   private func unfiltered(for start: SessionStart, installed: Edition?) -> Edition? {
-    let key: String = "unfiltered " + start.subject
-    let mayOmitFiles: Bool = installed?.content?.attachments.omissions.isEmpty != true
-    if loaded[key] == nil, mayOmitFiles, !loadedCourse.isBuiltIn {
-      loaded[key] = try? Editions(loadedCourse.unfiltered()).installed(for: start)
+    guard installed?.content?.attachments.omissions.isEmpty != true, !loadedCourse.isBuiltIn else {
+      return nil
     }
-    return loaded[key]
+    for reasons in [[.gitIgnored, .secret], WorldFolder.Omission.Reason.allCases] {
+      let key: String = "keeping \(reasons) " + start.subject
+      loaded[key] =
+        loaded[key] ?? (try? Editions(loadedCourse.keeping(reasons)).installed(for: start))
+      if loaded[key]?.digest == start.provenance.content { return loaded[key] }
+    }
+    return nil
   }
 
   /// A transcript does not record where its course is, so this error asks the user for the folder.

@@ -6,7 +6,8 @@ extension LessonFiles {
   init(folder: String, isStrict: Bool = false) {
     self.init(root: folder, isStrict: isStrict) { CourseDisk.read($0, in: folder) }
     list = { CourseDisk.list($0, in: folder) }
-    folderFilter = { [plain = self] in WorldFolderRules(plain.subfolder($0)).reason(toOmit:) }
+    folderFilter = { [plain = self] in WorldFolderRules($0, in: plain, isBuild: $1).reason(toOmit:)
+    }
   }
 
   /// Adds the scenarios below the root as lessons. Each can read only its own folder.

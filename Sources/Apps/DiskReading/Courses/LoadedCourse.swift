@@ -38,10 +38,13 @@ package final class LoadedCourse {
     return try LoadedCourse(CourseFolder(other, lesson: namedLesson.flatMap(course.find)?.folder))
   }
 
-  /// The same course without `WorldFolderRules`, as releases before 0.10.0 read it.
-  func unfiltered() throws -> LoadedCourse {
+  /// The same course, whose worlds keep the files that are left out for these reasons.
+  func keeping(_ reasons: [WorldFolder.Omission.Reason]) throws -> LoadedCourse {
     var other: LessonFiles = files
-    other.folderFilter = nil
+    other.folderFilter = { [files] folder, isBuild in
+      let filter: WorldFolder.Filter? = files.folderFilter?(folder, isBuild)
+      return { path in filter?(path).flatMap { reasons.contains($0) ? nil : $0 } }
+    }
     return try LoadedCourse(CourseFolder(other, lesson: namedLesson.flatMap(course.find)?.folder))
   }
 

@@ -119,6 +119,11 @@ struct FolderWalks {
     return ["", "/", "/.", "/*"].contains { has(.inContext(inner + $0)) }
   }
 
+  /// True if the walk's command names a folder: as a source of a Dockerfile, or else as its root.
+  func names(_ folder: String, below root: String, isBuild: Bool) -> Bool {
+    isBuild ? isCopied(folder, below: root) : folder == root
+  }
+
   private func has(_ name: Name) -> Bool { written.contains(name) || read.contains(name) }
 
   static func parent(of path: String) -> String {

@@ -27,6 +27,10 @@ package struct ReadNotices {
     case ignored
     /// Refused because it may hold secrets and only a folder walk found it.
     case unnamed
+    /// Refused because it may hold secrets, and the learner has not agreed to record it.
+    case withheld
+    /// Refused because it does not fit in the `ReadBudget`.
+    case tooLarge
     /// Refused because assignments and exams read only the start folder.
     case confined
     /// Refused because it belongs to the course of an assignment.
@@ -61,14 +65,17 @@ package struct ReadNotices {
     }
   }
 
-  mutating func add(_ reads: [LineRecord.Read]) {
+  /// - Parameter cause: why a read of this path has failed, and the grant that would prevent that.
+  mutating func add(_ reads: [LineRecord.Read], cause: (String) -> (Reason, grant: String)) {
     for read in reads {
       switch read.access {
       case .whole(let text):
         addRecorded(read.path, text)
         if read.isSecret { add(.secret, read.path) }
       case .excerpt: add(.excerpt, read.path, isRepeated: true)
-      case .failed: add(.lost, read.path, isRepeated: true)
+      case .failed:
+        let (reason, grant): (Reason, String) = cause(read.path)
+        add(reason, read.path, allowing: grant, isRepeated: true)
       }
     }
   }
@@ -91,7 +98,8 @@ package struct ReadNotices {
       omissions = []
     }
     return [
-      courseMessage, refusalMessage, omissionMessage, outsideMessage, lostMessage, recordedMessage,
+      courseMessage, sizeMessage, refusalMessage, omissionMessage, outsideMessage, lostMessage,
+      recordedMessage,
     ].compactMap { $0 }
   }
 
@@ -146,6 +154,15 @@ package struct ReadNotices {
       "kubestep：未读取 \(names.chinese)。做作业期间不能读取课程自身的文件。")
   }
 
+  private var sizeMessage: Text? {
+    guard case let paths = paths(.tooLarge), !paths.isEmpty else { return nil }
+    let names: Text = Self.list(paths)
+    let total: Int = ReadBudget.total >> 20
+    return Text(
+      "kubestep: did not read \(names.english): too large. A transcript has a budget of \(total) MiB, and one file can take a quarter of what is left. Binary data counts about three times.",
+      "kubestep：未读取 \(names.chinese)：文件过大。会话记录的容量上限为 \(total) MiB，单个文件最多占用剩余容量的四分之一，二进制数据约按三倍计算。")
+  }
+
   private var lostMessage: Text? {
     guard case let paths = paths(.lost), !paths.isEmpty else { return nil }
     let names: Text = Self.list(paths)
@@ -180,6 +197,12 @@ package struct ReadNotices {
     guard let first = refused.first, let why = first.reason.refusal?.explanation else { return nil }
     if refused.count == 1 {
       let name: String = TerminalSanitizer.line(first.path)
+      // An upload has no path on the disk.
+      guard first.grant.hasPrefix("/") || first.reason != .withheld else {
+        return Text(
+          "kubestep: did not read \(name). \(why.english) To be asked again, upload it under another name.",
+          "kubestep：未读取 \(name)。\(why.chinese)如需重新选择，请换个文件名再上传。")
+      }
       let grant: String = TerminalSanitizer.line(shellWord(first.grant))
       return Text(
         "kubestep: did not read \(name) from your disk. \(why.english) To allow it, start kubestep with --allow-read \(grant)",
@@ -199,7 +222,7 @@ extension ReadNotices.Reason {
   /// Nil for a reason that is not a refusal.
   fileprivate var refusal: (label: Text, explanation: Text)? {
     switch self {
-    case .outside, .recorded, .excerpt, .lost, .secret, .course: nil
+    case .outside, .recorded, .excerpt, .lost, .secret, .course, .tooLarge: nil
     case .credential:
       (
         Text("credentials", "凭据"),
@@ -222,6 +245,13 @@ extension ReadNotices.Reason {
         Text("may hold secrets", "可能含有机密信息"),
         Text("It may hold secrets, and no command named it.", "该文件可能含有机密信息，且命令没有明确指定。")
       )
+    case .withheld:
+      (
+        Text("may hold secrets, which need your consent", "可能含有机密信息，需经你同意"),
+        Text(
+          "It may hold secrets, which enter a transcript only with your consent.",
+          "该文件可能含有机密信息，未经你同意不会写入会话记录。")
+      )
     case .confined:
       (
         Text("assignments and exams read only the start folder", "作业和考试只读取启动目录"),
@@ -231,8 +261,8 @@ extension ReadNotices.Reason {
       (
         Text("the simulated workstation has its own", "模拟的工作站使用自己的文件"),
         Text(
-          "The simulated workstation has its own system files, ~/.kube, ~/.ssh and ~/.docker.",
-          "模拟的工作站有自己的系统文件以及 ~/.kube、~/.ssh 和 ~/.docker。")
+          "The simulated workstation has its own system files, and its own hidden files in ~.",
+          "模拟的工作站有自己的系统文件，主目录中的隐藏文件也是它自己的。")
       )
     }
   }

@@ -6,6 +6,7 @@ import LessonContent
 import Lessons
 import Messages
 import Replay
+import Simulation
 import Synchronization
 import TranscriptFormat
 import Tree
@@ -36,6 +37,10 @@ package struct ReadPolicy {
   }
 
   private var rules: ReadRules
+  /// The copies of likely secrets about which the learner has not been asked.
+  private var unaskedCopies: [(file: DeferredFile, secret: SecretConsent.Secret)] = []
+  /// The resolved paths of the copies that have no content for lack of consent, by path.
+  private var withheldCopies: [String: String] = [:]
 
   package init(allowing allowed: [String]) { rules = ReadRules(allowing: allowed) }
 
@@ -44,22 +49,67 @@ package struct ReadPolicy {
   /// Keeps an assignment's course from being read.
   package mutating func protect(_ course: CourseGuard) { rules.course = course }
 
+  /// Allows the secrets that a resumed session's transcript already holds.
+  package mutating func resume(_ transcript: Transcript) { rules.consent.resume(transcript) }
+
   /// - Parameter isConfined: true if the line may read only the start folder and the allowed paths.
-  package mutating func begin(_ line: String, in session: any Session, isConfined: Bool) {
+  package mutating func begin(
+    _ line: String, in session: any Session, isConfined: Bool, secrets: SecretConsent.Rule,
+    budget: ReadBudget
+  ) {
     rules.isConfined = isConfined
+    rules.consent.rule = secrets
+    rules.budget = budget
     rules.begin(line, running: session.console.world.runningCommands)
+    guard secrets == .allow else { return }
+    while let copy = unaskedCopies.popLast() { copy.file.resolveConsent(isGiven: true) }
   }
 
+  /// Returns nil if the learner must first be asked about `unaskedRead`.
   package mutating func read(_ request: String, from source: FileSource, for session: any Session)
-    -> Admitted<Response>
+    -> Admitted<Response>?
   {
+    let walk: DiskWalk? = session.console.walk(waitingFor: request)
     rules.walks.resume(session.console.world.commands(waitingFor: request))
-    let (text, problem): ReadRules.Result = source.read(
-      request, in: session.console.walk(waitingFor: request), &rules)
+    rules.unapproved = nil
+    let (text, problem): ReadRules.Result = source.read(request, in: walk, &rules)
+    if text == nil, unaskedRead != nil, walk?.purpose.isRecordedAtOnce != false { return nil }
     return Admitted(
       Response(request: request, text: text, problem: problem),
       paths: RecordedFiles.paths(revealedBy: text, for: request))
   }
+
+  // MARK: Secrets
+
+  /// The likely secret of the last `read`, if the learner has not been asked about it.
+  package var unaskedRead: SecretConsent.Secret? {
+    rules.unapproved.flatMap { $0.isAllowed == nil ? $0.secret : nil }
+  }
+
+  /// A likely secret whose copy a program has read. Until `answer`, that read is not recorded, and
+  /// the output that follows it must not be.
+  package var unaskedCopy: SecretConsent.Secret? {
+    unaskedCopies.first(where: \.file.awaitsConsent)?.secret
+  }
+
+  /// Call this with the deferred file that holds the text of the last `read`.
+  package mutating func guardCopy(_ file: DeferredFile) {
+    guard let (secret, isAllowed) = rules.unapproved else { return }
+    file.requireConsent()
+    unaskedCopies.append((file, secret))
+    if isAllowed == false { answer(secret, isAllowed: false) }
+  }
+
+  package mutating func answer(_ secret: SecretConsent.Secret, isAllowed: Bool) {
+    rules.consent.answer(secret, isAllowed: isAllowed)
+    for (file, other) in unaskedCopies where other.real == secret.real {
+      file.resolveConsent(isGiven: isAllowed)
+      withheldCopies[file.path] = isAllowed ? nil : secret.real
+    }
+    unaskedCopies.removeAll { $0.secret.real == secret.real }
+  }
+
+  // MARK: Other files
 
   /// Loads the files that a resumed session has copied but not read yet. It records nothing.
   package func reload(_ deferred: DeferredFiles, from source: FileSource, isConfined: Bool) {
@@ -77,7 +127,10 @@ package struct ReadPolicy {
 
   /// The notices for a finished line.
   package mutating func notices(after reads: [LineRecord.Read]) -> [Text] {
-    rules.notices.add(reads)
+    rules.notices.add(reads) { [withheldCopies, budget = rules.budget] path in
+      if let real = withheldCopies[path] { return (.withheld, real) }
+      return (budget?.hasRefused(path) == true ? .tooLarge : .lost, "")
+    }
     return rules.notices.drain()
   }
 

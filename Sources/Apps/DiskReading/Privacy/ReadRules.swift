@@ -2,6 +2,7 @@ import AppSupport
 import Cluster
 import Files
 import Platform
+import Replay
 import Tree
 
 /// Decides what a session's commands may read from the real disk and from uploads.
@@ -11,15 +12,6 @@ package struct ReadRules {
   /// A file's text or a folder's listing, or else nil and the error message.
   package typealias Result = (text: String?, problem: String)
 
-  /// Folders that the simulated workstation provides, so the real ones are hidden. Other folders of
-  /// `/usr` and `/var`, such as `/var/www`, can hold projects.
-  private static let systemFolders: [String] =
-    ["/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/proc", "/run", "/sbin", "/snap", "/sys"]
-    + ["bin", "etc", "include", "lib", "lib64", "libexec", "sbin", "share"].flatMap {
-      ["/usr/" + $0, "/usr/local/" + $0]
-    }
-    + ["backups", "cache", "crash", "db", "lib", "lock", "log", "mail", "run", "snap", "spool"].map
-  { "/var/" + $0 }
   private static let projectFiles: [String] = [
     "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml", "Dockerfile",
     "kustomization.yaml", "Chart.yaml",
@@ -32,12 +24,19 @@ package struct ReadRules {
   var course = CourseGuard()
   var walks = FolderWalks()
   var notices = ReadNotices()
+  var consent = SecretConsent()
+  /// Nil if what is read is not recorded now.
+  var budget: ReadBudget?
+  /// The likely secret of the last read, unless it may be recorded. `isAllowed` is nil until the
+  /// learner is asked.
+  var unapproved: (secret: SecretConsent.Secret, isAllowed: Bool?)?
 
   /// The resolved paths of `--allow-read`.
   private let allowed: [String]
   /// The start folder: the working directory in which kubestep was started.
   private let start: String = Disk.realPath(".") ?? "/"
   private let home: String = Disk.realPath(Disk.homeFolder) ?? Disk.homeFolder
+  private let simulated = SimulatedPaths()
   private var walkRules = WalkRules { Disk.read($0).text }
   /// The bytes that `grep -r` may still search in this line.
   private var searchBudget: Int = searchLimit
@@ -74,7 +73,7 @@ package struct ReadRules {
     guard !path.utf8.contains(0) else { return Self.missing }
     let real: String
     do { real = try FileSystem.realPath(path) } catch {
-      return isSimulated(path) ? Self.missing : (nil, error.text.english)
+      return simulated.contains(path) ? Self.missing : (nil, error.text.english)
     }
     if let text = saved[real], !isListing, Disk.read(real).text == text { return (text, "") }
     // Even an exam may learn that a path such as `/opt` is a folder, in order to write below it.
@@ -91,10 +90,16 @@ package struct ReadRules {
     let parents: ArraySlice<String> =
       isListing ? WalkRules.chain(from: ".", to: path).dropLast() : []
     if parents.contains(where: { Disk.realPath($0)?.isWithin(real) == true }) { return ("", "") }
-    let result: Result = Disk.read(isListing && real != "/" ? real + "/" : real)
+    if walk?.purpose.isRecordedAtOnce != false, let allowance = budget?.allowance,
+      Disk.isRegularFile(real), Disk.node(real)?.diskSize ?? 0 > allowance
+    {
+      return refuseBySize(path)
+    }
+    var result: Result = Disk.read(isListing && real != "/" ? real + "/" : real)
     guard let text = result.text else { return result }
     if isListing {
       walks.noteListing(of: path)
+      result.text = rows(of: text, in: real) { $0.prefix { $0 != "/" } }
     } else {
       let kind: Credentials.Kind? = Credentials.kind(of: text, at: [path, real])
       let isGranted: Bool = allowed.contains(where: real.isWithin)
@@ -173,25 +178,36 @@ package struct ReadRules {
       {
         return refuse(part, part, .ignored, in: walk)
       }
-      let isNamed = { [walks] (folder: String) in
-        purpose == .building ? walks.isCopied(folder, below: root) : folder == root
-      }
       // Refuse to copy what Git ignores, unless the command refers to it.
       if !isGranted, purpose == .copying || purpose == .building || walks.hasFound(path),
         !isForChart, purpose != .reading,
         let part = rules.gitIgnoredPart(of: path, below: root)
           ?? (isLinked ? rules.gitIgnoredPart(of: target, below: root) : nil),
-        !isNamed(part), !walks.refers(to: path, in: part, below: root),
-        !rules.isInChosenFolder(path, below: root, isNamed: isNamed)
+        !rules.admits(path, inIgnored: part, below: root, for: purpose, walks)
       {
         return refuse(part, part, .ignored, in: walk)
       }
       // Refuse a secret, unless the command is evidently meant to include it.
       if let kind, !isGranted,
-        !rules.admits(kind, at: path, below: root, for: purpose, isNamed: isNamed)
+        !rules.admits(kind, at: path, below: root, for: purpose, walks)
       {
         return refuse(path, real, .unnamed, in: walk)
       }
+    }
+    let isRecordedAtOnce: Bool = request?.purpose.isRecordedAtOnce != false
+    let secret = SecretConsent.Secret(path: path, real: real)
+    if !isGranted, consent.rule != .allow,
+      kind != nil || request?.purpose == .secret || Credentials.isSuspectArchive(text, at: path),
+      case let isAllowed = consent.allows(secret, holding: text), isAllowed != true
+    {
+      // The content of a copy is withheld later, when a program reads it.
+      unapproved = (secret, isAllowed)
+      if isAllowed == false, isRecordedAtOnce { return refuse(path, real, .withheld, in: walk) }
+      if isRecordedAtOnce { return Self.missing }
+    }
+    // A copy adds its metadata, of about the size of its path.
+    guard budget?.spend(on: isRecordedAtOnce ? text : path, at: path) != false else {
+      return refuseBySize(path)
     }
     if purpose == .reading || purpose == .chartData { notices.add(.recorded, path) }
     if kind != nil, !isDeferred { notices.add(.secret, path) }
@@ -220,7 +236,9 @@ package struct ReadRules {
     guard reason != .simulated, Disk.isFolder(real) else { return Self.missing }
     if let reason { return refuse(path, real, reason, in: nil) }
     let prefix: String = path == "." ? "" : path + "/"
-    let names: [String] = (Disk.list(real) ?? []).filter { !isSimulated(prefix + $0) }
+    let names: [String] = (Disk.list(real) ?? []).filter {
+      !simulated.contains(prefix + $0) && isListed($0, in: real)
+    }
     let rows: String = query.rows(names, budget: &budget, node: { Disk.node(prefix + $0) }) {
       name in
       guard let file = Disk.realPath(prefix + name) else { return nil }
@@ -246,7 +264,11 @@ package struct ReadRules {
   private mutating func modes(in folder: String) -> Result {
     guard let real = Disk.realPath(folder.isEmpty ? "/" : folder) else { return Self.missing }
     if walks.hasListed(folder) || real.isWithin(start) && refusal(of: folder, real) == nil {
-      return Disk.read(real + "//")
+      let modes: Result = Disk.read(real + "//")
+      return (
+        modes.text.map { self.rows(of: $0, in: real) { $0.drop { $0 != " " }.dropFirst() } },
+        modes.problem
+      )
     }
     let rows: [Substring] = (Disk.read(real + "//").text ?? "").split(separator: "\n").filter {
       let path: String = real + "/" + $0.drop { $0 != " " }.dropFirst()
@@ -255,13 +277,31 @@ package struct ReadRules {
     return (rows.map { $0 + "\n" }.joined(), "")
   }
 
+  /// The rows of a listing, without those of the real home's hidden entries.
+  private func rows(of listing: String, in folder: String, name: (Substring) -> Substring) -> String
+  {
+    guard folder == home else { return listing }
+    return listing.split(separator: "\n").filter { isListed(String(name($0)), in: folder) }
+      .map { $0 + "\n" }.joined()
+  }
+
+  private func isListed(_ name: String, in folder: String) -> Bool {
+    let path: String = folder + "/" + name
+    return !simulated.isHiddenInHome(path) || allowed.contains { $0.isWithin(path) }
+  }
+
+  private mutating func refuseBySize(_ path: String) -> Result {
+    notices.add(.tooLarge, path, isRepeated: true)
+    return (nil, SystemError.fileTooLarge.text.english)
+  }
+
   /// Adds the notice for a refusal, and returns the error that the simulated program sees.
   private mutating func refuse(
     _ path: String, _ real: String, _ reason: ReadNotices.Reason, in walk: DiskWalk?
   ) -> Result {
     let isCopy: Bool = walk?.purpose == .copying || walk?.purpose == .building
     let problem: String = isCopy && walk?.root != path ? DiskWalk.omitted : FileProblem.denied.text
-    let isAsked: Bool = walks.mentions(path)
+    let isAsked: Bool = walks.mentions(path) || reason == .withheld
     // Programs probe for system files that the learner never asked about.
     if reason != .simulated || isAsked && !path.isWithin("/dev") || !path.hasPrefix("/") {
       notices.add(reason, path, allowing: real, isRepeated: isAsked)
@@ -275,10 +315,12 @@ package struct ReadRules {
   private mutating func refusal(of path: String, _ real: String) -> ReadNotices.Reason? {
     if course.covers(real) { return .course }
     let grants: [String] = allowed.filter(real.isWithin)
-    if isSimulated(path) || isSystem(real) {
-      // Allowing `/` or the start folder must not replace the simulated files with the real ones.
+    if simulated.contains(path) || simulated.contains(real) {
+      // Allowing `/`, the home folder or the start folder must not replace the simulated files with
+      // the real ones.
       let isGranted: Bool = grants.contains { grant in
-        isSystem(grant) || !isSystem(real) && !start.isWithin(grant)
+        simulated.contains(grant)
+          || !simulated.isSystem(real) && !start.isWithin(grant) && !home.isWithin(grant)
       }
       return isGranted ? nil : .simulated
     }
@@ -315,27 +357,6 @@ package struct ReadRules {
     if kind == .personal { return true }
     if walk?.purpose.isForChart == true { return false }
     return !isInProject(real) || walkRules.isSSHKey(kind, at: real)
-  }
-
-  /// True for a path that the simulated workstation provides, regardless of the real disk.
-  private func isSimulated(_ path: String) -> Bool {
-    if path.hasPrefix("/") { return isSystem(path) }
-    // Projects keep Dockerfiles in a `.docker` of their own.
-    return path.isWithin(".kube") || path.isWithin(".ssh")
-      || path.isWithin(".docker") && (start == home || Credentials.isPersonal(path: path))
-  }
-
-  /// True for a path in `systemFolders`, except YAML examples in `/usr`, and folders such as the
-  /// start folder that happen to lie there.
-  private func isSystem(_ path: String) -> Bool {
-    if ["/usr", "/usr/local", "/var"].contains(path) { return true }
-    guard let folder = Self.systemFolders.first(where: path.isWithin) else { return false }
-    let isExample: Bool =
-      path.hasPrefix("/usr/") && [".yaml", ".yml"].contains(where: path.hasSuffix)
-    let projects: [String] = [start, home, "/dev/shm", "/run/media"].filter {
-      $0 != folder && $0.isWithin(folder) && folder != "/proc" && folder != "/sys"
-    }
-    return !isExample && !projects.contains(where: path.isWithin)
   }
 
   /// True in the start folder, and up to one level below a Compose file, Dockerfile or kustomization.

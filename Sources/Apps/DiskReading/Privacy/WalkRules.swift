@@ -78,21 +78,33 @@ struct WalkRules {
   }
 
   /// True if the command names a folder above the file that is not a whole project, such as `certs`.
-  func isInChosenFolder(_ path: String, below root: String, isNamed: (String) -> Bool) -> Bool {
+  private func isInChosenFolder(
+    _ path: String, below root: String, for purpose: DiskWalk.Purpose?, _ walks: FolderWalks
+  ) -> Bool {
     Self.chain(from: root, to: path).dropLast().contains { folder in
-      folder != "." && isNamed(folder) && !names(in: folder).contains(where: Self.isProjectMarker)
+      folder != "." && walks.names(folder, below: root, isBuild: purpose == .building)
+        && !names(in: folder).contains(where: Self.isProjectMarker)
     }
   }
 
+  /// True if a walk may copy a file in `part`, which Git ignores, because the command refers to it.
+  func admits(
+    _ path: String, inIgnored part: String, below root: String, for purpose: DiskWalk.Purpose?,
+    _ walks: FolderWalks
+  ) -> Bool {
+    walks.names(part, below: root, isBuild: purpose == .building)
+      || walks.refers(to: path, in: part, below: root)
+      || isInChosenFolder(path, below: root, for: purpose, walks)
+  }
+
   /// True if a walk may read a secret, because the command is evidently meant to include it.
-  /// - Parameter isNamed: whether the command names a folder.
   func admits(
     _ kind: Credentials.Kind, at path: String, below root: String, for purpose: DiskWalk.Purpose?,
-    isNamed: (String) -> Bool
+    _ walks: FolderWalks
   ) -> Bool {
     let isCopy: Bool = purpose == .copying || purpose == .building
     if purpose?.isForChart == true || kind == .manifest && !isCopy { return true }
-    guard isInChosenFolder(path, below: root, isNamed: isNamed) else { return false }
+    guard isInChosenFolder(path, below: root, for: purpose, walks) else { return false }
     let (folder, name): (String, String) = FilePath.split(path)
     let folderName: String = FilePath.split(folder).name.lowercased()
     return kind == .manifest || kind == .tlsKey && hasCertificate(in: folder)

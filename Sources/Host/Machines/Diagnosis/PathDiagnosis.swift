@@ -24,6 +24,38 @@ package struct PathDiagnosis {
     return PathDiagnosis(fabric: lab.fabric, source: source, target: target).piece(lab.drops)
   }
 
+  /// The namespaces whose routes pass a ping around in a circle, in that order; empty if none do.
+  ///
+  /// - Parameter lost: the destination of the packet that circles, which may be the reply.
+  package static func routingLoop(
+    from source: NamespaceID, to target: IPv4Address, losing lost: IPv4Address, in fabric: Fabric,
+    at now: Instant
+  ) -> [NamespaceID] {
+    var copy: Fabric = fabric
+    copy.materialize(source)
+    var lab = Lab(copy, at: now)
+    lab.isRecording = true
+    _ = lab.run(in: source, Trace.Probe.ping.command(to: target))
+    // Linux drops a packet that returns to its sender as a martian.
+    let end: DropObservation? = lab.drops.first { drop in
+      switch drop.reason {
+      case .ttlExceeded, .martianSource: drop.flow?.to == lost
+      default: false
+      }
+    }
+    guard let end else { return [] }
+    let senders: [NamespaceID] = lab.frames.filter { frame in
+      let packet = Packet(frame.bytes, network: frame.link == .ethernet ? 14 : 0, lineage: 0)
+      return frame.direction == .outgoing && frame.at <= end.at
+        && lab.fabric[frame.interface]?.port == nil
+        && packet.bytes.count > packet.networkOffset + 20 && packet.isIPv4
+        && packet.destination == lost
+    }.map(\.interface.namespace)
+    guard let start = senders.lastIndex(of: end.namespace) else { return [] }
+    var seen: Set<NamespaceID> = []
+    return senders[start...].filter { seen.insert($0).inserted }
+  }
+
   private func piece(_ drops: [DropObservation]) -> MissingPiece? {
     let loopback = InterfaceID(source, 0)
     if target.isLoopback || fabric[source].localDevice(target) != nil, isDown(loopback) {

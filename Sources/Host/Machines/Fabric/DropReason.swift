@@ -45,6 +45,7 @@ package enum DropReason: Sendable, CustomStringConvertible {
   case noVXLANDevice(vni: UInt32)
   case ownFrame
   case circularRoute(remote: IPv4Address)
+  case loop(device: String)
   case malformedICMP
   case echoIgnored
   case broadcastEcho
@@ -57,6 +58,14 @@ package enum DropReason: Sendable, CustomStringConvertible {
   case rule(table: String, chain: String)
   case rejected(reply: String)
   case malformedIPv4(detail: String)
+
+  /// True if a loop can be the cause.
+  package var suggestsLoop: Bool {
+    switch self {
+    case .loop, .circularRoute, .ttlExceeded: true
+    default: false
+    }
+  }
 
   package var description: String {
     switch self {
@@ -107,6 +116,8 @@ package enum DropReason: Sendable, CustomStringConvertible {
     case .ownFrame: "the inner source MAC is the VXLAN device's own (a loop)"
     case .circularRoute(let remote):
       "the route to the tunnel's remote end, \(remote), leads back into the tunnel (a loop)"
+    case .loop(let device):
+      "the packet and its copies keep returning to \(device) (a loop)"
     case .malformedICMP: "malformed ICMP message"
     case .echoIgnored: "echo requests are ignored (icmp_echo_ignore_all is 1)"
     case .broadcastEcho: "broadcast echo requests are ignored"

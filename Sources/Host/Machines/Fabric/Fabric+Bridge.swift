@@ -12,6 +12,7 @@ extension Fabric {
     guard packet.bytes.count >= 14 else { return drop(packet, here, .noEthernetHeader) }
     let source = packet.bytes.mac(at: 6)
     guard !source.isMulticast else { return drop(packet, here, .multicastSource) }
+    guard spendHop(packet, at: InterfaceID(here, port.bridge)) else { return }
     if port.learning { learn(source, on: interface.device, bridge: port.bridge, here) }
     var packet = packet
     packet.bridgeIngress = interface.device

@@ -80,6 +80,7 @@ package struct Fabric: Sendable {
   var pendingHops: [Hop] = []
   /// The VXLAN devices that are encapsulating the current packet, in the order that it entered them.
   var openTunnels: [InterfaceID] = []
+  var hopBudget = HopBudget()
 
   package init(seed: UInt64 = 1) {
     self.seed = seed

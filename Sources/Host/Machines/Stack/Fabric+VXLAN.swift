@@ -24,6 +24,7 @@ extension Fabric {
     guard !openTunnels.contains(interface) else {
       return dropSending(packet, interface, .circularRoute(remote: remote))
     }
+    guard spendHop(packet, at: interface) else { return }
     openTunnels.append(interface)
     defer { openTunnels.removeLast() }
     recordHop(.encapsulated(target, remote: remote))

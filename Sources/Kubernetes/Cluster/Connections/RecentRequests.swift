@@ -40,6 +40,15 @@ package struct SentRequest: Sendable {
   /// This request, and those that servers sent on its behalf.
   package var hops: [SentRequest] { Array(sequence(first: self, next: \.upstream.first)) }
 
+  /// How many requests of a chain are kept. A proxy that calls itself sends hundreds.
+  package static let hopLimit: Int = 8
+
+  fileprivate func keepingHops(_ count: Int) -> SentRequest {
+    var sent: SentRequest = self
+    sent.upstream = count > 1 ? upstream.map { $0.keepingHops(count - 1) } : []
+    return sent
+  }
+
   /// Clears the server's fields if the client has moved on to another connection.
   fileprivate mutating func follow(_ connection: UInt64) {
     guard lineage != connection else { return }
@@ -88,7 +97,8 @@ struct RecentRequests: Sendable {
 extension World {
   /// The latest request that meets a condition, even if it has not ended.
   package func lastRequest(where isWanted: (SentRequest) -> Bool) -> SentRequest? {
-    let all = requests.running.filter { $0.client == nil }.map(current) + requests.ended.joined()
+    let all =
+      requests.running.filter { $0.client == nil }.map { current($0) } + requests.ended.joined()
     return all.filter { !$0.stages.name.isEmpty && isWanted($0) }.max { $0.event < $1.event }.map(
       withDrop)
   }
@@ -167,7 +177,7 @@ extension World {
     }
     // An upstream request becomes part of its client's record. Any other is kept on its own.
     if let index = requests.running.lastIndex(where: { $0.tool == sent.client }) {
-      requests.running[index].upstream = [sent]
+      requests.running[index].upstream = [sent.keepingHops(SentRequest.hopLimit - 1)]
     } else if sent.client == nil, !sent.stages.name.isEmpty {
       requests.keep(sent, isTyped: sent.process.map { processes[$0].role } != .container)
       reportDesktopDifference(of: sent)
@@ -187,31 +197,33 @@ extension World {
   }
 
   /// A request updated with its tool's current progress, and with its pending upstream request.
-  private func current(_ request: SentRequest) -> SentRequest {
+  private func current(_ request: SentRequest, hops: Int = SentRequest.hopLimit) -> SentRequest {
     var sent: SentRequest = request
     guard let process = sent.tool.flatMap({ network?.fabric.processes[$0] }) else { return sent }
     sent.follow(process.stages.lineages.last)
     sent.stages = process.stages
     sent.program = process.name
     sent.arguments = process.arguments
-    if let next = requests.running.last(where: { $0.client == request.tool }) {
-      sent.upstream = [current(next)]
+    if hops > 1, let next = requests.running.last(where: { $0.client == request.tool }) {
+      sent.upstream = [current(next, hops: hops - 1)]
     }
     return sent
   }
 
-  /// Adds the first drop of the request's packet, from the journal.
+  /// Adds the first drop of the request's packet, from the journal. A loop takes precedence, because
+  /// it causes other drops.
   func withDrop(_ request: SentRequest) -> SentRequest {
     var sent: SentRequest = request
     sent.upstream = sent.upstream.map(withDrop)
     for item in journal.occurrences.suffix(5_000)
-    where item.eventCount >= sent.event && sent.drop == nil {
+    where item.eventCount >= sent.event && sent.drop?.reason.suggestsLoop != true {
       guard case .packetDropped(let drop) = item.occurrence,
         drop.lineage == sent.stages.lineages.last,
         let fabric = network?.fabric
       else { continue }
       // A bridge floods a frame to hosts that then ignore it.
       if case .otherHost = drop.reason { continue }
+      guard sent.drop == nil || drop.reason.suggestsLoop else { continue }
       let space: NetworkNamespace = fabric.space(drop.namespace)
       sent.drop = drop
       sent.dropSite = (space.name, fabric.machines[space.machine.index].name)

@@ -21,6 +21,8 @@ package struct DiskWalk: Sendable {
 
     /// True if the files enter the simulation as `DeferredFile`s.
     package var defersContents: Bool { !isForChart && self != .reading }
+    /// True if the command itself records the files, in whole or in part.
+    package var isRecordedAtOnce: Bool { !defersContents || self == .variables }
     package var isForChart: Bool { self == .chart || self == .chartData }
     /// True if the command names the file itself, which may hold secrets.
     package var isNamedSecret: Bool { self == .variables || self == .secret }

@@ -32,9 +32,11 @@ package struct Attachments {
     let listed: [Value] = ([world] + images).flatMap { $0.list("files") }
     let names: [Value] = listed.map { $0["from"] ?? $0 } + world.list("objects")
     paths += names.compactMap(\.string).map { folder + $0 }
-    let sources: [Value] = images.compactMap { $0["build"] } + (world["urls"]?.object?.values ?? [])
-    for source in sources.compactMap(\.string).map({ folder + $0 }) {
-      let found: WorldFolder? = WorldFolder(at: source, in: files)
+    let builds: [String] = images.compactMap { $0["build"]?.string }
+    let served: [String] = (world["urls"]?.object?.values ?? []).compactMap(\.string)
+    for (name, isBuild) in builds.map({ ($0, true) }) + served.map({ ($0, false) }) {
+      let source: String = folder + name
+      let found: WorldFolder? = WorldFolder(at: source, in: files, isBuild: isBuild)
       paths += [source] + (found?.paths ?? []).map { source + "/" + $0 }
       omissions += found?.omissions ?? []
     }

@@ -50,7 +50,8 @@ extension LessonStart {
       return CustomImage(
         name: name, source: .files(try Self.files(of: item, folder: folder, course)))
     }
-    let context: [(path: String, text: String)] = try contents(ofFolder: build, in: folder, course)
+    let context: [(path: String, text: String)] = try contents(
+      ofFolder: build, in: folder, course, isBuild: true)
     return CustomImage(
       name: name, source: .files(context.map { ($0.path, $0.text, $0.text.hasPrefix("#!")) }))
   }
@@ -73,18 +74,20 @@ extension LessonStart {
       } else if let text = course.contents(folder + "/" + (try item.string())) {
         setup.pages[url] = text
       } else {
-        for file in try contents(ofFolder: item, in: folder, course) {
+        for file in try contents(ofFolder: item, in: folder, course, isBuild: false) {
           setup.pages[url + "/" + file.path] = file.text
         }
       }
     }
   }
 
-  private mutating func contents(ofFolder entry: Entry, in folder: String, _ course: LessonFiles)
+  private mutating func contents(
+    ofFolder entry: Entry, in folder: String, _ course: LessonFiles, isBuild: Bool
+  )
     throws(LessonProblem) -> [(path: String, text: String)]
   {
     let path: String = folder + "/" + (try entry.string())
-    guard let found = WorldFolder(at: path, in: course) else {
+    guard let found = WorldFolder(at: path, in: course, isBuild: isBuild) else {
       throw entry.problem("a folder can have 1,000 files, without those in its .dockerignore")
     }
     guard !found.paths.isEmpty else {

@@ -65,6 +65,11 @@ package struct Controls: Sendable {
     Action("Stop", "停止", "no", isPrimary: true), Action("Keep waiting", "继续等待", "yes"),
   ])
 
+  /// The buttons for the question whether to record a likely secret. Enter keeps it out.
+  package static let secret = Controls([
+    Action("Keep it out", "不写入", "no", isPrimary: true), Action("Record it", "写入记录", "yes"),
+  ])
+
   /// Adds an unmet checklist line for each shared guard that is violated.
   package mutating func add(_ violations: [GuardViolation], _ language: Language) {
     checklist += SharedGuard.allCases.filter(violations.map(\.kind).contains).map {

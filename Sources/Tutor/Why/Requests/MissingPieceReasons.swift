@@ -122,6 +122,57 @@ struct MissingPieceReasons {
     return all.first { $0.cidr.address == address }.map { "\($0.cidr.network)" } ?? "SUBNET"
   }
 
+  // MARK: Loops
+
+  func deviceLoop(_ name: String, in space: NamespaceID) -> Reason {
+    let site: Site = site(space)
+    if site.space.devices.contains(where: { $0?.name == name && $0?.tunnel != nil }) {
+      return reason(
+        .invalid(.object(kind: "link", name: name)),
+        Text(
+          "The packet keeps returning to the tunnel \(name) \(site.location), in a loop",
+          "数据包反复回到 \(site.chinese) 的隧道 \(name)，形成了环路"),
+        fix: Text(
+          "Remove the route or the bridge port that leads back into the tunnel", "删除指回隧道的路由或网桥端口"),
+        site.evidence("ip -d link show dev " + name))
+    }
+    return reason(
+      .invalid(.object(kind: "link", name: name)),
+      Text(
+        "The bridge \(name) \(site.location) is part of a loop: frames that leave one port return on another, and a frame has no TTL",
+        "\(site.chinese) 的网桥 \(name) 处在环路中：从一个端口发出的帧又从另一个端口回来，而帧没有 TTL"),
+      fix: Text(
+        "Detach one link of the loop with \(site.command("ip link set PORT nomaster"))",
+        "用 \(site.command("ip link set PORT nomaster")) 断开环路中的一条链路"),
+      site.evidence("ip link show master " + name))
+  }
+
+  func tunnelLoop(to remote: IPv4Address, in space: NamespaceID) -> Reason {
+    let site: Site = site(space)
+    return reason(
+      .invalid(.address("\(remote)")),
+      Text(
+        "The route to the tunnel's remote end, \(remote), \(site.location) leads back into the tunnel, in a loop",
+        "\(site.chinese) 中通往隧道对端 \(remote) 的路由又指回了隧道本身，形成了环路"),
+      fix: Text("Route \(remote) over the underlying network", "让发往 \(remote) 的数据包走底层网络"),
+      site.evidence("ip route get \(remote)"))
+  }
+
+  /// Nil without routers.
+  func routingLoop(_ routers: [NamespaceID], to address: IPv4Address) -> Reason? {
+    let sites: [Site] = routers.map(site)
+    guard !sites.isEmpty else { return nil }
+    return Reason(
+      subject, .invalid(.address("\(address)")),
+      Text(
+        "The routes to \(address) form a loop: the packet passes \(sites.map(\.english).joined(separator: " and ")), and then returns",
+        "通往 \(address) 的路由形成了环路：数据包经过 \(sites.map(\.chinese).joined(separator: "、")) 后又回到原处"),
+      fix: Text(
+        "Point one of these routes toward \(address), or delete it",
+        "把其中一条路由改为指向 \(address) 所在的方向，或将其删除"),
+      evidence: sites.map { $0.evidence("ip route get \(address)") })
+  }
+
   // MARK: Links and addresses
 
   private func linkDown(_ interface: InterfaceID) -> Reason {

@@ -44,7 +44,7 @@ struct RequestReasons {
     {
       return hiddenFaults
     }
-    let causes: [Reason] = redirectCauses ?? handBuiltCauses ?? stageCauses
+    let causes: [Reason] = loopCauses ?? redirectCauses ?? handBuiltCauses ?? stageCauses
     guard failure != nil || status >= 400 || !causes.isEmpty else { return [] }
     if request.refusal == .database(.noData) { return causes }
     let end: Text =

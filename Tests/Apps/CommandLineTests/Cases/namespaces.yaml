@@ -157,3 +157,48 @@
   - ip netns add red
   - {run: ip netns exec red ping -c 1 10.0.0.2, err: Network is unreachable, exit: 2}
   - {run: why, out: [has no link except lo, the network was unreachable], lacks: no response}
+
+- id: why-explains-a-bridge-loop
+  source: IEEE 802.1D; a Linux bridge runs no spanning tree by default
+  world: netlab-bare
+  steps:
+  - ssh node1
+  - ip link add br0 type bridge; ip addr add 10.1.0.1/24 dev br0; ip link set br0 up
+  - for i in 1 2; do ip link add a$i type veth peer name b$i; ip link set a$i master br0 up; ip link set b$i master br0 up; done
+  - {run: ping -c 1 -W 1 10.1.0.2, out: 0 received, exit: 1}
+  - {run: why, out: The bridge br0 on node1 is part of a loop}
+
+- id: why-explains-a-routing-loop
+  source: RFC 1812, 5.3.1
+  world: netlab-bare
+  steps:
+  - ssh node1 'sysctl -qw net.ipv4.ip_forward=1; ip route add 10.9.0.0/24 via 192.168.56.12'
+  - ssh node2 'sysctl -qw net.ipv4.ip_forward=1; ip route add 10.9.0.0/24 via 192.168.56.11'
+  - {run: ssh node1 ping -c 1 -W 1 10.9.0.1, out: 0 received, exit: 1}
+  - {run: why, out: 'The routes to 10.9.0.1 form a loop: the packet passes node1 and\s+node2'}
+  - ssh node1 'ip netns add red; ip link add v0 type veth peer name eth0 netns red; ip addr add 10.1.0.1/24 dev v0; ip link set v0 up'
+  - ssh node1 'ip -n red addr add 10.1.0.2/24 dev eth0; ip -n red link set eth0 up; ip -n red route add default via 10.1.0.1'
+  - ssh node2 ip route add 10.1.0.0/24 via 192.168.56.11
+  - {run: ssh node1 ip netns exec red ping -c 1 -W 1 10.9.0.1, exit: 1}
+  - {run: why, out: 'form a loop: the packet passes node\d and\s+node\d'}
+  - {run: ssh node1 ping -c 1 -t 1 10.8.0.1, exit: 1}
+  - {run: why, lacks: loop}
+
+- id: why-explains-a-tunnel-loop
+  source: vxlan_xmit_one in the Linux VXLAN driver
+  world: netlab-bare
+  steps:
+  - ssh node1 'ip link add vx0 type vxlan id 42 remote 192.168.56.12 dstport 4789; ip addr add 10.0.0.1/24 dev vx0; ip link set vx0 up'
+  - ssh node2 'ip link add vx0 type vxlan id 42 remote 192.168.56.11 dstport 4789; ip addr add 10.0.0.2/24 dev vx0; ip link set vx0 up'
+  - {run: ssh node1 ping -c 1 -s 65000 10.0.0.2, out: 1 received}
+  - ssh node1 ip route add 192.168.56.12 via 10.0.0.2
+  - {run: ssh node1 ping -c 1 -W 1 10.0.0.2, out: 0 received, exit: 1}
+  - {run: why, out: 'remote end, 192.168.56.12, on node1 leads back into the\s+tunnel'}
+
+- id: why-explains-a-proxy-loop
+  source: ngx_http_proxy_module
+  steps:
+  - docker run -d --name web -p 8080:80 nginx
+  - docker exec web sh -c 'echo "server { listen 80; location / { proxy_pass http://localhost:80; } }" > /etc/nginx/conf.d/default.conf; nginx -s reload'
+  - {run: curl -s localhost:8080, out: 500 Internal Server Error}
+  - {run: why, out: nginx in web forwards the request in a loop}

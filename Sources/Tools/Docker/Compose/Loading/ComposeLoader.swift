@@ -263,6 +263,9 @@ struct ComposeLoader {
         let source: FileNode.Content =
           system.simulatedFile(path) == nil ? content : .text(FileNode(content).text ?? "")
         try DotEnv.read(source, path: path, into: &variables, outer: shell, &system)
+      case .missing(let problem)
+      where [FileProblem.denied.text, "file too large"].contains(problem):
+        throw .failure("open \(path): \(problem.lowercased())")
       case _ where envFiles.isEmpty: continue
       case .folder: throw .failure("\(path) is a directory")
       case .missing: throw .failure("couldn't find env file: \(path)")

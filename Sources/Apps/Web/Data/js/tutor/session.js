@@ -251,7 +251,7 @@ export class SessionPage {
   }
 
   /**
-   * Answers the question whether to keep waiting. Returns false if it is not open.
+   * Answers the question that a command waits for. Returns false if none is open.
    * @param {string} text
    */
   reply(text) {
@@ -379,7 +379,7 @@ export class SessionPage {
       const detail = progress ? progress + tr(". ", "。") : "";
       text = tr(`Running. ${detail}Ctrl-C interrupts.`, `正在运行。${detail}按 Ctrl-C 中断。`);
     } else if (outcome === "asking") {
-      text = tr("The loop is paused. Keep waiting?", "循环已暂停。继续等待吗？");
+      text = tr("The command is paused. ", "命令已暂停。") + (this.state?.question?.text ?? "");
     } else if (draft && this.prompt.field.value.startsWith(draft)) {
       text = tr("The command is not complete. Finish it, or press Ctrl-C.", "命令还不完整。请继续输入，或按 Ctrl-C 取消。");
     }

@@ -90,7 +90,7 @@ interface TutorState {
   draft?: string;
   editor?: TutorEdit;
   /** Whether to keep waiting for a loop. The reply is sent like the text of an editor. */
-  question?: Pick<TutorEdit, "id" | "input">;
+  question?: Pick<TutorEdit, "id" | "input" | "text">;
   /** The session to go to, or "" for the course page. The reply to opening an assigned lesson has nothing else. */
   go?: string;
 }

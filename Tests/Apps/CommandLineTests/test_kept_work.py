@@ -39,7 +39,12 @@ def test_a_terminal_resumes_its_sandbox():
 
     sitting("sandbox", lines=["kubectl create configmap kept"])
     assert "--fresh" in sitting("sandbox")
-    assert [has_work(), has_work("--nodes", 2), has_work("--record", "a.cast"), has_work()] == [True, False, False, True]
+    assert [has_work(), has_work("--nodes", 2), has_work("--record", "a.cast"), has_work()] == [
+        True,
+        False,
+        False,
+        True,
+    ]
     assert "configmap/kept" in run("sandbox", "--resume", "-c", "kubectl get configmaps -o name").stdout
     assert "kept" not in run("sandbox", "-c", "kubectl get configmaps").stdout
     assert [has_work("--fresh"), has_work()] == [False, False]
@@ -71,7 +76,9 @@ def test_an_abandoned_exam_is_not_offered_again():
 @pytest.mark.parametrize("ending", ["hangup", "failure"])
 def test_saved_text_outlives_the_editor(monkeypatch, ending):
     author()
-    script = "import sys\nopen(sys.argv[-1], 'a').write('draft ')\nprint('written', flush=True)\nsys.exit(int(input()))\n"
+    script = (
+        "import sys\nopen(sys.argv[-1], 'a').write('draft ')\nprint('written', flush=True)\nsys.exit(int(input()))\n"
+    )
     monkeypatch.setenv("EDITOR", f"{sys.executable} {write('editor.py', script)}")
     child = opened("learn", "demo", *MINE)
     child.sendline("vi pod.yaml")
@@ -110,7 +117,9 @@ def test_progress_that_cannot_be_read_is_reported_and_kept():
     assert path.stat().st_size == 300 << 20
 
 
-@pytest.mark.parametrize(("language", "advice"), [("en", "Start it again to continue"), ("zh-Hans", "重新启动即可继续")])
+@pytest.mark.parametrize(
+    ("language", "advice"), [("en", "Start it again to continue"), ("zh-Hans", "重新启动即可继续")]
+)
 def test_a_crash_says_how_to_continue(monkeypatch, language, advice):
     monkeypatch.setenv("SWIFT_BACKTRACE", "enable=no")
     child = opened("sandbox", "--lang", language)

@@ -23,6 +23,8 @@ def test_every_ping_ends_in_a_network_with_loops(seed):
     steps = network_plans.looping_sequence(seed)
     lines = [f"on {step.machine} {shlex.quote(step.line)}" for step in steps]
     lines = [typed for line in lines for typed in ([line, "why"] if " ping " in line or "'ping " in line else [line])]
-    rows = [json.loads(row) for row in run("sandbox", "--world", "netlab-bare", "--json", lines=lines).stdout.splitlines()]
+    rows = [
+        json.loads(row) for row in run("sandbox", "--world", "netlab-bare", "--json", lines=lines).stdout.splitlines()
+    ]
     assert len(rows) == len(lines)
     assert [row for row in rows if row["exit"] > 2 and "ping" in row["line"]] == []

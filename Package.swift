@@ -56,10 +56,10 @@ let support: [Target] = layer(
   sources: [
     library("BigNumbers", [], alwaysOptimized),
     library("Hashing", [], alwaysOptimized),
-    library("Tree", ["BigNumbers"], alwaysOptimized),
-    library("GoTemplates", ["Tree"]),
-    library("Patterns", [], alwaysOptimized),
     library("Messages", [], alwaysOptimized, embedsData: true),
+    library("Tree", ["BigNumbers", "Messages"], alwaysOptimized),
+    library("GoTemplates", ["Tree"]),
+    library("Patterns", ["Messages"], alwaysOptimized),
     library("Getopt", ["Messages"], alwaysOptimized, embedsData: true),
     library("Typography", [], alwaysOptimized),
     .systemLibrary(

@@ -51,10 +51,7 @@ package struct Disks: Sendable {
       else {
         return self[location.disk, location.path] = .node(FileNode(.text(text), changed: time))
       }
-      // Bound the growth of logs: above 1 MiB, keep only the last 512 Ki characters.
-      let whole = before + text
-      let excess = whole.utf8.count - (1 << 20)
-      node.content = .text(excess > 0 ? String(whole.unicodeScalars.suffix(1 << 19)) : whole)
+      node.content = .text(before + text)
       node.changed = time
       self[location.disk, location.path] = .node(node)
     }

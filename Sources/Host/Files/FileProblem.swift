@@ -23,7 +23,7 @@ package enum FileProblem: Int32, Error, Hashable, Sendable {
     case .isFolder: "Is a directory"
     case .noSpace: "No space left on device"
     case .readOnly: "Read-only file system"
-    case .nameTooLong: "File name too long"
+    case .nameTooLong: "File name too long: " + FileView.depthLimit.text.english
     case .notEmpty: "Directory not empty"
     case .loop: "Too many levels of symbolic links"
     }

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// The file tree that the programs of a machine or container see: its mounts, stacked over one
@@ -150,7 +151,7 @@ package struct FileView: Sendable {
   }
 
   /// The deepest nesting of new files, which bounds the recursion of every directory walk.
-  private static let depthLimit: Int = 128
+  package static let depthLimit = Limit(128, "levels of folders", "层目录")
 
   /// Resolves the destination of a write. Throws if its mount is read-only.
   ///
@@ -160,7 +161,7 @@ package struct FileView: Sendable {
     for path: String, _ disks: Disks, as user: FileUser = .root, followsLast: Bool = true,
     links: Int = 0
   ) throws(FileProblem) -> (path: String, spot: FileLocation, old: FileNode?, folder: FileNode) {
-    guard path.utf8.count(where: { $0 == UInt8(ascii: "/") }) <= Self.depthLimit else {
+    guard path.utf8.count(where: { $0 == UInt8(ascii: "/") }) <= Self.depthLimit.count else {
       throw .nameTooLong
     }
     let (folder, name) = FilePath.split(path)

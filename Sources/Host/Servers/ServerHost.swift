@@ -272,3 +272,12 @@ package enum UpstreamResponse: Hashable, Sendable {
   /// The calling server has reached its limit of open connections.
   case tooManyConnections
 }
+
+extension ServerHost {
+  /// A server runs again from its start after each response, so many requests take quadratic time.
+  package static let requestLimit = Limit(200, "requests without a pause", "个不间断的请求")
+}
+
+extension ServerHost.LogEntry {
+  package init(exceeding limit: Limit) { self.init(text: limit.text.english + "\n", isError: true) }
+}

@@ -22,7 +22,7 @@ package struct ProgramSearch {
 
   private func candidates(_ program: String) -> [String] {
     program.contains("/")
-      ? [program] : searchPath.split(separator: ":").prefix(64).map { "\($0)/\(program)" }
+      ? [program] : searchPath.split(separator: ":").map { "\($0)/\(program)" }
   }
 
   /// The file that a program's name or path refers to.

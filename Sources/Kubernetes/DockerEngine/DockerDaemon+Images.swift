@@ -89,7 +89,7 @@ extension DockerDaemon {
     func add(_ folder: String) {
       for name in view.names(in: folder.isEmpty ? "/" : folder, env.files) {
         let path = folder + "/" + name
-        guard archive.entries.count < 20_000, let node = view.node(at: path, env.files) else {
+        guard let node = view.node(at: path, env.files) else {
           continue
         }
         archive.entries.append(TarArchive.Entry(String(path.dropFirst()), node))

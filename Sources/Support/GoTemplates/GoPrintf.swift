@@ -9,7 +9,9 @@ enum GoPrintf {
     var text: String
   }
 
-  static func format(_ format: String, _ values: [Argument]) -> String {
+  static func format(_ format: String, _ values: [Argument], _ engine: TemplateEngine)
+    throws(TemplateFailure) -> String
+  {
     var text = ""
     var rest = Array(format.unicodeScalars)[...]
     var next = 0
@@ -32,6 +34,13 @@ enum GoPrintf {
         continue
       }
       flags.verb = verb
+      let size: Int = max(flags.width ?? 0, flags.precision ?? 0)
+      guard size <= Flags.maximumWidth else {
+        throw .notSimulated("a width or precision above \(Flags.maximumWidth)")
+      }
+      // Each element of a list or a map is padded, and takes at least a byte of the text.
+      let isCollection: Bool = values[next].value.array != nil || values[next].value.object != nil
+      try engine.spend(size * (isCollection ? values[next].text.utf8.count : 1))
       text += flags.formatted(values[next])
       next += 1
     }
@@ -55,8 +64,8 @@ enum GoPrintf {
     var width: Int?
     var precision: Int?
 
-    /// The maximum field width; anything wider is taken to be unintended.
-    static let maximumWidth = 1_000
+    /// The bound of `tooLarge` in Go's fmt/print.go.
+    static let maximumWidth = 1_000_000
 
     init(_ rest: inout ArraySlice<Unicode.Scalar>, _ values: [Argument], _ next: inout Int) {
       loop: while let scalar = rest.first {
@@ -89,12 +98,12 @@ enum GoPrintf {
         guard next < values.count else { return nil }
         defer { next += 1 }
         guard case .int(let number) = values[next].value else { return nil }
-        return min(max(Int(number), -maximumWidth), maximumWidth)
+        return min(max(Int(number), -maximumWidth - 1), maximumWidth + 1)
       }
       let digits = rest.prefix { $0.isASCII && $0.isGoDigit }
       guard !digits.isEmpty else { return nil }
       rest.removeFirst(digits.count)
-      return digits.reduce(0) { min($0 * 10 + Int($1.value) - 48, maximumWidth) }
+      return digits.reduce(0) { min($0 * 10 + Int($1.value) - 48, maximumWidth + 1) }
     }
 
     func formatted(_ argument: Argument) -> String {

@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// Node lists, and the actions that contain them or refer to them: `if`, `with`, `range` and
@@ -131,7 +132,7 @@ extension GoTemplateParser {
   mutating func increaseDepth() throws(GoTemplateError) {
     depth += 1
     guard depth <= Self.maximumDepth else {
-      throw error("exceeded maximum template depth", .tooDeep)
+      throw error(Limit.nesting(Self.maximumDepth).text.english, .tooDeep)
     }
   }
 

@@ -55,7 +55,7 @@ extension TemplateEngine {
     try spend(format.utf8.count * 10)
     var arguments: [GoPrintf.Argument] = []
     for value in call.values.dropFirst() { arguments.append(try printfArgument(value)) }
-    guard format.contains("%[") else { return GoPrintf.format(format, arguments) }
+    guard format.contains("%[") else { return try GoPrintf.format(format, arguments, self) }
     // Rewrites `%[2]s` as `%s` and repeats the arguments in the order of their use.
     var rest: Substring = format[...]
     var plain: String = ""
@@ -79,7 +79,7 @@ extension TemplateEngine {
       used.append(arguments[next])
       next += 1
     }
-    return GoPrintf.format(plain, used)
+    return try GoPrintf.format(plain, used, self)
   }
 
   private func printfArgument(_ value: TemplateValue) throws(TemplateFailure) -> GoPrintf.Argument {
@@ -110,7 +110,7 @@ extension TemplateEngine {
     case (.float(let a), .float(let b)): return Double(a) == Double(b)
     case (.time(let a), .time(let b)): return a == b
     case (.map, .map), (.list, .list):
-      let text: String = GoPrintf.format("%s", [try printfArgument(right)])
+      let text: String = try GoPrintf.format("%s", [try printfArgument(right)], self)
       throw .function("non-comparable type \(text): \(right.goType)")
     default: throw incompatible(left, right)
     }

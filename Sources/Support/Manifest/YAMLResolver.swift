@@ -40,7 +40,7 @@ struct YAMLResolver {
     depth += 1
     defer { depth -= 1 }
     guard depth <= 2 * YAMLComposer.maximumDepth else {
-      throw YAMLError("exceeded max depth", isTooDeep: true)
+      throw YAMLError("exceeded max depth of \(2 * YAMLComposer.maximumDepth)", isTooDeep: true)
     }
     try checkAliasing()
     let node = tree[index]

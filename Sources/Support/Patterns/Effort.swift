@@ -10,30 +10,20 @@ package struct Effort: Hashable, Sendable {
   private static let baseLimit = 1_000_000
   private static let stepsPerPod = 200
   /// The cost in steps of starting a command or making a call to the world.
-  private static let costOfCommand = 40
-  private static let bytesPerStep = 8
+  package static let costOfCommand = 40
+  package static let bytesPerStep = 8
 
   package private(set) var steps = 0
-  package private(set) var commands = 0
-  package private(set) var bytes = 0
 
   package init(pods: Int = 0) { limit = Self.baseLimit + Self.stepsPerPod * pods }
 
   package var isSpent: Bool { steps > limit }
 
-  package mutating func spend(_ count: Int) { steps += min(count, limit) }
+  package mutating func spend(_ count: Int) { steps += min(count, limit + 1) }
 
   /// Charges for producing or scanning text.
-  package mutating func spend(bytes count: Int) {
-    bytes += count
-    spend(count / Self.bytesPerStep)
-  }
+  package mutating func spend(bytes count: Int) { spend(count / Self.bytesPerStep) }
 
-  package mutating func beginCommand() {
-    commands += 1
-    spend(Self.costOfCommand)
-  }
-
-  /// Charges for a system call.
+  /// Charges for starting a command or making a system call.
   package mutating func spendOnCall() { spend(Self.costOfCommand) }
 }

@@ -1,3 +1,5 @@
+import Messages
+
 /// The syntax tree of a regular expression (POSIX.1-2017, chapter 9, with GNU extensions).
 package indirect enum Expression: Sendable {
   case empty
@@ -20,6 +22,12 @@ package indirect enum Expression: Sendable {
     package let message: String
     /// True for a valid pattern with a back-reference, which is not simulated.
     package var hasBackReference: Bool = false
+    /// Set for a valid pattern that is too large.
+    package var limit: Limit?
+
+    static func exceeded(_ limit: Limit) -> Failure {
+      Failure(message: limit.text.english, limit: limit)
+    }
   }
 
   /// POSIX basic or extended syntax, which find the longest match, or Perl syntax, which finds the
@@ -29,6 +37,10 @@ package indirect enum Expression: Sendable {
 
 /// A recursive-descent parser for regular expressions.
 struct ExpressionReader {
+  private static let depthLimit: Limit = .nesting(100)
+  /// glibc's `RE_DUP_MAX`.
+  private static let mostRepeats: Int = 32_767
+
   let text: [Unicode.Scalar]
   let syntax: Expression.Syntax
   private let isExtended: Bool
@@ -77,7 +89,7 @@ struct ExpressionReader {
   mutating func alternatives() throws(Expression.Failure) -> Expression {
     depth += 1
     defer { depth -= 1 }
-    guard depth < 100 else { throw Expression.Failure(message: "Regular expression too big") }
+    guard depth <= Self.depthLimit.count else { throw .exceeded(Self.depthLimit) }
     var branches = [try branch()]
     while consume("|") { branches.append(try branch()) }
     return branches.count == 1 ? branches[0] : .alternation(branches)
@@ -125,7 +137,7 @@ struct ExpressionReader {
       return try rejectQuantifier(start)
     }
     guard consume("}") else { return try rejectQuantifier(start) }
-    if (low ?? 0) > 255 || (high ?? 0) > 255 {
+    if max(low ?? 0, high ?? 0) > Self.mostRepeats {
       throw Expression.Failure(message: "Regular expression too big")
     }
     if let low, let high, low > high {
@@ -144,7 +156,7 @@ struct ExpressionReader {
   private mutating func number() -> Int? {
     var result: Int?
     while position < text.count, ("0"..."9").contains(text[position]) {
-      result = min(10_000, (result ?? 0) * 10 + Int(text[position].value - 48))
+      result = min(Self.mostRepeats + 1, (result ?? 0) * 10 + Int(text[position].value - 48))
       position += 1
     }
     return result

@@ -1,6 +1,8 @@
+import Messages
+
 /// A glob for slash-separated paths, in which `*`, `?` and `[…]` stay within one name.
 package struct PathPattern: Sendable {
-  private static let maximumSize: Int = 2_000
+  package static let limit = Limit(2_000, "characters in a file pattern", "个字符（文件模式）")
 
   /// Each alternative has one glob per path component. Nil matches any number of components, or at
   /// least one if it comes last.
@@ -53,7 +55,7 @@ package struct PathPattern: Sendable {
   }
 
   private static func checkedTokens(_ text: String) -> [String]? {
-    guard text.unicodeScalars.count <= maximumSize else { return nil }
+    guard text.unicodeScalars.count <= limit.count else { return nil }
     let all: [String] = tokens(text)
     return all.contains("[") ? nil : all
   }
@@ -73,9 +75,9 @@ package struct PathPattern: Sendable {
         }
         rest = rest[(end + 1)...]
       }
-      guard result.count * choices.count <= maximumSize else { return nil }
+      guard result.count * choices.count <= limit.count else { return nil }
       result = result.flatMap { start in choices.map { start + $0 } }
-      guard result.reduce(0, { $0 + $1.count }) <= maximumSize else { return nil }
+      guard result.reduce(0, { $0 + $1.count }) <= limit.count else { return nil }
     }
     return result
   }

@@ -1,3 +1,5 @@
+import Messages
+
 /// A compiled regular expression. It runs as a Pike VM, which advances all states of a Thompson NFA
 /// together, one scalar at a time.
 ///
@@ -23,7 +25,10 @@ package struct Regex: Sendable {
   private let takesFirst: Bool
   /// The compiled lookahead expressions.
   private var inner: [Regex] = []
-  private static let limit = 20_000
+  /// The number of expressions compiled so far, including each repeat and those in lookaheads.
+  private var size: Int = 0
+  private static let limit = Limit(
+    20_000, "parts in a regular expression, counting repeats", "个部分（正则表达式，含重复）")
 
   package init(
     _ text: String, extended: Bool, foldsCase: Bool = false
@@ -62,9 +67,8 @@ package struct Regex: Sendable {
   /// Compiles an expression. `.match` is appended as a placeholder for a jump or split whose target
   /// is not known yet.
   private mutating func emit(_ expression: Expression) throws(Expression.Failure) {
-    guard code.count < Self.limit else {
-      throw Expression.Failure(message: "Regular expression too big")
-    }
+    size += 1
+    guard size <= Self.limit.count else { throw .exceeded(Self.limit) }
     switch expression {
     case .empty: break
     case .set(let set): code.append(.set(set))
@@ -94,7 +98,9 @@ package struct Regex: Sendable {
     case .repeated(let inner, let low, let high, let isLazy): try emit(inner, low, high, isLazy)
     case .lookahead(let expression, let isNegated):
       code.append(.ahead(inner.count, isNegated: isNegated))
-      inner.append(try Regex(expression, groups: groups, [], takesFirst: true))
+      let lookahead = try Regex(expression, groups: groups, [], takesFirst: true)
+      size += lookahead.size
+      inner.append(lookahead)
     }
   }
 
@@ -137,10 +143,15 @@ package struct Regex: Sendable {
     match(text, from: from, isAnchored: false, &effort)
   }
 
-  /// The text of the first match and of each group; nil if there is no match.
+  /// For a short text, such as a name, which cannot exhaust an `Effort`.
   package func captures(in text: String) -> [String]? {
-    let scalars = Array(text.unicodeScalars)
     var effort = Effort()
+    return captures(in: text, &effort)
+  }
+
+  /// The text of the first match and of each group; nil if there is no match, or `effort` is spent.
+  package func captures(in text: String, _ effort: inout Effort) -> [String]? {
+    let scalars = Array(text.unicodeScalars)
     guard let found = match(scalars, &effort) else { return nil }
     return stride(from: 0, to: found.count, by: 2).map { index in
       found[index] < 0 || found[index + 1] < 0
@@ -151,6 +162,7 @@ package struct Regex: Sendable {
   private func match(
     _ text: [Unicode.Scalar], from: Int, isAnchored: Bool, _ effort: inout Effort
   ) -> [Int]? {
+    effort.spend(code.count / 256)
     var current: [Thread] = []
     var seen = [Int](repeating: -1, count: code.count)
     var best: [Int]?

@@ -10,6 +10,7 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
   /// The difference between two states of a tape.
   public struct Delta: Sendable {
     let keptCount: Int
+    let forgottenCount: Int
     let appended: [Answer]
     let pending: Call?
   }
@@ -21,6 +22,8 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
   public private(set) var pending: Call?
   /// The number of answers that this run has consumed.
   public private(set) var position = 0
+  /// The number of answers that `forgetUsed` has discarded.
+  public private(set) var forgottenCount: Int = 0
 
   public init() {}
 
@@ -51,6 +54,7 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
   /// Discards the consumed answers, for a program that will resume from its own saved state
   /// instead.
   public mutating func forgetUsed() {
+    forgottenCount += position
     replaceUsed(from: 0, with: nil)
   }
 
@@ -79,7 +83,9 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
   /// Returns the changes since `rewind` or the previous call.
   public mutating func takeDelta() -> Delta {
     defer { keptCount = answers.count }
-    return Delta(keptCount: keptCount, appended: Array(answers[keptCount...]), pending: pending)
+    return Delta(
+      keptCount: keptCount, forgottenCount: forgottenCount, appended: Array(answers[keptCount...]),
+      pending: pending)
   }
 
   /// Repeats the changes that were made to a copy of this tape.
@@ -87,6 +93,7 @@ public struct Tape<Call: Sendable, Answer: Sendable>: Sendable {
     truncate(to: delta.keptCount)
     for answer in delta.appended { answers.append(answer) }
     pending = delta.pending
+    forgottenCount = delta.forgottenCount
   }
 
   /// Answers the pending call and consumes the answer, so that the current run can continue.

@@ -80,7 +80,9 @@ struct GoRegex {
     while position <= text.count, found.count != limit {
       var effort = Effort()
       let match: [Int]? = regex.match(text, from: position, &effort)
-      if effort.isSpent { throw .budgetExceeded }
+      if effort.isSpent {
+        throw .notSimulated("a match that takes more than \(effort.limit) steps")
+      }
       try context.spend(effort.steps)
       guard let match else { break }
       let isEmpty: Bool = match[0] == match[1]

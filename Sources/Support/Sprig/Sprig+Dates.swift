@@ -9,20 +9,20 @@ extension Sprig {
 
   static let dates: [Function] = [
     Function("now", []) { _, context in .int(context.now.seconds) },
-    Function("date", [.string, .any]) { call, context in
-      formatted(seconds(call[1], context), call.string(0))
+    Function("date", [.string, .any]) { (call, context) throws(Failure) in
+      formatted(try seconds(call[1], context), call.string(0))
     },
-    Function("htmlDate", [.any]) { call, context in
-      formatted(seconds(call[0], context), "2006-01-02")
+    Function("htmlDate", [.any]) { (call, context) throws(Failure) in
+      formatted(try seconds(call[0], context), "2006-01-02")
     },
     dateInZone, dateInZone.named("date_in_zone"),
     Function("htmlDateInZone", [.any, .string]) { (call, context) throws(Failure) in
       try checkZone(call.string(1))
-      return formatted(seconds(call[0], context), "2006-01-02")
+      return formatted(try seconds(call[0], context), "2006-01-02")
     },
     Function("unixEpoch", [.time]) { call, _ in .string(call[0].text) },
-    Function("ago", [.any]) { call, context in
-      .string(GoDuration(seconds: context.now.seconds - seconds(call[0], context)).text)
+    Function("ago", [.any]) { (call, context) throws(Failure) in
+      .string(GoDuration(seconds: try context.now.seconds - seconds(call[0], context)).text)
     },
     modify("dateModify"), modify("date_modify"), modify("mustDateModify"),
     modify("must_date_modify"),
@@ -38,13 +38,14 @@ extension Sprig {
   private static let dateInZone = Function("dateInZone", [.string, .any, .string]) {
     (call, context) throws(Failure) in
     try checkZone(call.string(2))
-    return formatted(seconds(call[1], context), call.string(0))
+    return formatted(try seconds(call[1], context), call.string(0))
   }
 
   private static func modify(_ name: String) -> Function {
     Function(name, [.string, .time]) { (call, context) throws(Failure) in
+      let start: Int64 = try seconds(call[1], context)
       do throws(GoDurationError) {
-        return .int(seconds(call[1], context) + (try GoDuration(parsing: call.string(0)).seconds))
+        return .int(start + (try GoDuration(parsing: call.string(0)).seconds))
       } catch {
         if name.hasPrefix("must") { throw .failed(error.description) }
         return call[1]
@@ -57,9 +58,12 @@ extension Sprig {
   }
 
   /// Sprig reads an integer as Unix time, and any other value that is not a time as now.
-  private static func seconds(_ value: Value, _ context: Context) -> Int64 {
+  private static func seconds(_ value: Value, _ context: Context) throws(Failure) -> Int64 {
     let seconds: Int64 = value.int ?? context.now.seconds
-    return min(max(seconds, supportedSeconds.lowerBound), supportedSeconds.upperBound)
+    guard supportedSeconds.contains(seconds) else {
+      throw .notSimulated("a date outside the years 1 to 9999")
+    }
+    return seconds
   }
 
   /// Formats with a Go layout, which is the reference time `Mon Jan 2 15:04:05 MST 2006`.

@@ -40,6 +40,23 @@ public struct DecimalText: Hashable, Sendable {
     guard point <= 309 else { return nil }
   }
 
+  /// All digits of a binary number; nil if it is not finite.
+  public init?(exactly number: Double) {
+    guard number.isFinite else { return nil }
+    let leadingBit: UInt64 = number.isNormal ? 1 << 52 : 0
+    var magnitude = Natural(number.significandBitPattern | leadingBit)
+    let exponent: Int = number.isZero ? 0 : max(1, Int(number.exponentBitPattern)) - 1_075
+    if exponent > 0 { magnitude.shiftLeft(exponent) }
+    // Dividing by 2 is multiplying by 5 and moving the point. 5^27 fits in a word.
+    let places: Int = max(0, -exponent)
+    for start in stride(from: 0, to: places, by: 27) {
+      magnitude =
+        magnitude
+        * Natural((start..<min(start + 27, places)).reduce(UInt64(1)) { power, _ in power * 5 })
+    }
+    self.init("\(number.sign == .minus ? "-" : "")\(magnitude.text)e-\(places)".utf8)
+  }
+
   private static func exponent(_ rest: inout ArraySlice<UInt8>) -> Int? {
     guard let mark = rest.first else { return 0 }
     guard mark | 0x20 == UInt8(ascii: "e") else { return nil }
@@ -66,6 +83,11 @@ public struct DecimalText: Hashable, Sendable {
   /// Formats as the verb `%v` of package fmt: in scientific notation if the magnitude is below 1e-4
   /// or at least 1e21.
   public var printed: String { general(exponentFrom: 21) }
+
+  /// Formats as C's `%.Ng`.
+  public func general(digits count: Int) -> String {
+    rounded(toPlaces: count - point).general(exponentFrom: count)
+  }
 
   private func general(exponentFrom limit: Int) -> String {
     if digits.isEmpty { return isNegative ? "-0" : "0" }

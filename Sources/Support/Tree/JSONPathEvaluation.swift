@@ -1,3 +1,5 @@
+import Messages
+
 /// Evaluates a JSONPath template on a document, as client-go's jsonpath does.
 ///
 /// Go visits the members of a map in random order. This visits them in byte order.
@@ -13,7 +15,7 @@ struct JSONPathEvaluation {
   private var steps = 0
 
   /// Limits the work, which nested ranges and recursive descents multiply.
-  private static let maximumSteps = 1_000_000
+  private static let stepLimit = Limit(1_000_000, "steps", "步")
 
   init(_ nodes: [JSONPath.Node], allowsMissingKeys: Bool) {
     self.nodes = nodes
@@ -55,7 +57,7 @@ struct JSONPathEvaluation {
     _ input: [Value?], _ node: JSONPath.Node
   ) throws(JSONPathError) -> [Value?] {
     steps += 1 + input.count
-    guard steps < Self.maximumSteps else { throw JSONPathError("too many steps") }
+    guard steps < Self.stepLimit.count else { throw JSONPathError(Self.stepLimit.text.english) }
     switch node {
     case .list(let nodes): return try walk(input, nodes)
     case .text(let text): return [.string(text)]
@@ -150,7 +152,7 @@ struct JSONPathEvaluation {
     for value in input {
       guard let value else { continue }
       steps += 1
-      guard steps < Self.maximumSteps else { throw JSONPathError("too many steps") }
+      guard steps < Self.stepLimit.count else { throw JSONPathError(Self.stepLimit.text.english) }
       let inner = children(of: value)
       guard !inner.isEmpty else { continue }
       results.append(value)

@@ -1,3 +1,5 @@
+import Messages
+
 /// The error of Go's `encoding/json` for invalid JSON.
 public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
   public var message: String
@@ -66,7 +68,9 @@ public struct JSONReader {
     position += 1
     depth += 1
     guard depth <= maximumDepth else {
-      throw JSONError(message: "exceeded max depth", offset: position)
+      throw JSONError(
+        message: "exceeded max depth: " + Limit.nesting(maximumDepth).text.english, offset: position
+      )
     }
     let value = try body(&self)
     depth -= 1

@@ -22,6 +22,9 @@ package struct HelmIgnore {
       let isNegated: Bool = rule.hasPrefix("!")
       let needsFolder: Bool = rule.hasSuffix("/")
       rule = rule.dropFirst(isNegated ? 1 : 0).dropLast(needsFolder ? 1 : 0)
+      guard rule.unicodeScalars.count <= PathPattern.limit.count else {
+        throw .helm(PathPattern.limit.text.english)
+      }
       guard let pattern = PathPattern(filepath: String(rule.trimmingPrefix("/"))) else {
         throw .helm("syntax error in pattern")
       }

@@ -109,7 +109,9 @@ package struct ValuesSchema {
     depth += 1
     defer { depth -= 1 }
     guard steps <= Self.maximumSteps, depth <= Self.maximumDepth else {
-      throw .notSimulated("a values.schema.json that is this large or recursive")
+      throw .notSimulated(
+        "a values.schema.json with more than \(Self.maximumSteps) steps or \(Self.maximumDepth) levels"
+      )
     }
     guard let keywords: Fields = schema.object else {
       return schema == false ? [Problem(path: path, text: "false schema")] : []

@@ -62,6 +62,7 @@ struct MySQLClient: Command {
     if name.hasSuffix("admin") { return try administer(parsed.operands, options, &system) }
     options.database = parsed["D"] ?? parsed.operands.first ?? ""
     if let text = parsed["e"] { return try send(text, options, &system) }
+    try system.readInputToEnd()
     if !input.isEmpty { return try send(input, options, &system) }
     options.isInteractive = true
     return try runInteractively(&options, &system)

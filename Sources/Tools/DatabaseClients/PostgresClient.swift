@@ -83,6 +83,7 @@ struct PostgresClient: Command {
       }
       options.statements.append(text)
     }
+    if options.statements.isEmpty { try system.readInputToEnd() }
     if options.statements.isEmpty, !input.isEmpty { options.statements = [input] }
     if parsed.has("l"), parsed["d"] == nil, parsed.operands.isEmpty {
       options.database = "postgres"

@@ -52,6 +52,7 @@ struct RedisClient: Command {
     }
     options.command = Array(words)
     if !options.command.isEmpty { return try send(options, &system) }
+    try system.readInputToEnd()
     var lines = input.split(separator: "\n").map(String.init)[...]
     let prompt = "\(options.host):\(options.port)> "
     while true {

@@ -49,7 +49,8 @@ package struct Shell: Interpreter {
     if system.machineName == nil { system.session.variables["PWD"] = system.session.folder }
     if system.depth > 0 {
       let text = system.takeStandardInput()
-      if !text.isEmpty { interpreter.input = Input(text) }
+      let endless: EndlessText? = system.endlessInput
+      if !text.isEmpty { interpreter.input = endless.map(Input.init) ?? Input(text) }
     }
     do throws(Halt) {
       _ = try interpreter.run(text: line, &system)

@@ -90,19 +90,26 @@ extension Console {
 
   private mutating func end(_ pid: Int, seconds: Int64, events: Int) {
     interrupt(pid, worker: pid)
-    say(
-      Outcome(
-        err: Text(
-          "This line was ended: it has taken \(seconds) seconds of the model's time and \(events) events, and was not done. What it did so far stays; a line that ends by itself (a number of rounds, a timeout) goes further.\n",
-          "此行已终止：它用了模型时间 \(seconds) 秒、\(events) 个事件仍未结束。已完成的部分保留；能自行结束的命令（限定次数或超时）可以走得更远。\n"
-        )[language], exit: 124))
+    failLine(
+      Text(
+        "This line was ended: it has taken \(seconds) seconds of the model's time and \(events) events, and was not done. What it did so far stays; a line that ends by itself (a number of rounds, a timeout) goes further.\n",
+        "此行已终止：它用了模型时间 \(seconds) 秒、\(events) 个事件仍未结束。已完成的部分保留；能自行结束的命令（限定次数或超时）可以走得更远。\n"
+      )[language])
     running.activity = .idle
   }
 
   private mutating func end(_ poll: Poll, foreground pid: Int) {
     interrupt(pid, worker: world.awaitedProcess(of: pid))
     running.activity = .idle
-    say(Outcome(err: poll.message(at: world.now)[language], exit: 124))
+    failLine(poll.message(at: world.now)[language])
+  }
+
+  /// Gives a line that has reached a limit the exit code of timeout(1), also in `$?`.
+  mutating func failLine(_ message: String) {
+    say(Outcome(err: message, exit: 124))
+    var session: ShellSession = timeline.world.shellSession(at: promptPlace)
+    session.status = 124
+    timeline.inject(.remember(session, promptPlace))
   }
 }
 

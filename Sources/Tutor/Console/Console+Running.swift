@@ -79,9 +79,12 @@ extension Console {
     case .needsEdit(let edit): return .wantsEdit(edit)
     case .serving(let isContainer):
       // Wait for a container that will soon exit. Anything else becomes a background job.
-      if !isContainer || !finishCommand(of: pid, canBecomeJob: true) {
-        convertToJob(pid, isContainer: isContainer)
-      }
+      let worker: Int = world.awaitedProcess(of: pid)
+      let isAwaited: Bool =
+        isContainer && !world.showsOnlyServers(worker) && world.isResultAwaited(of: worker)
+      if isContainer, finishCommand(of: pid, canBecomeJob: !isAwaited) { break }
+      convertToJob(pid, isContainer: isContainer)
+      if isAwaited { failLine(Self.containerLimit.message(from: "docker")[language] + "\n") }
     case .watchingInBackground: moveToBackground(pid)
     case .watchingObjects: followWatch(pid, worker: world.awaitedProcess(of: pid))
     case .watchExhausted: if !finishCommand(of: pid, canBecomeJob: false) { stopWaiting(pid) }

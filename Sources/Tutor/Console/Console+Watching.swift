@@ -19,6 +19,11 @@ extension Console {
   /// The most program steps to run in the copy. A container in a busy loop would exceed this.
   private static let mostEffortAhead: Int = 2_000_000
 
+  static let containerLimit = Limit(
+    Int(watchMinutes),
+    "simulated minutes, or \(mostEffortAhead / 1_000_000) million steps, of waiting for a container. To wait longer, run it under timeout",
+    "分钟模拟时间或 \(mostEffortAhead / 10_000) 万步（等待容器）。如需等待更久，请在 timeout 下运行")
+
   /// Runs up to the watch's next change, or ends the watch and says why.
   mutating func followWatch(_ pid: Int, worker: Int) {
     let end: Instant = world.endOfWatch(worker)

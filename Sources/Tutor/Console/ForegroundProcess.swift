@@ -59,10 +59,10 @@ struct ForegroundProcess {
     // The process that the line waits for, such as the job behind `fg`, or else its own.
     let worker: Int = world.awaitedProcess(of: pid)
     if cutoff?.isReached(by: pid, from: start, in: world) == true { return .overBudget }
-    if world.isHeldByContainers(worker, timeout: Self.containerTimeout) {
-      return .serving(isContainer: true)
-    }
     if !world.hasDeadline(of: worker) {
+      if world.isHeldByContainers(worker, timeout: Self.containerTimeout) {
+        return .serving(isContainer: true)
+      }
       // Under `fg`, the job may have ended while the event that ends `fg` is still pending.
       if world.isWatching(worker), world.process(worker)?.isRunning == true,
         let state = state(ofWatch: worker, in: world)

@@ -435,14 +435,6 @@ def test_a_glob_records_only_the_names_that_match(tmp_path):
     assert assert_clean(["echo *.yaml x[0]"], tmp_path / "a.cast")[0][0]["out"] == "a.yaml x[0]\n"
 
 
-def test_a_walk_of_the_disk_is_bounded():
-    for number in range(5_100):
-        write(f"many/{number}", "")
-    row = sandbox(["find many -type f | wc -l"])[0][0]
-    assert row["out"] == "5000\n"
-    assert "5,000 entries" in row["notes"][0]
-
-
 @pytest.mark.parametrize(
     ("line", "name"),
     [

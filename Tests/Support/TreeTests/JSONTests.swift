@@ -80,7 +80,9 @@ import Tree
 
   @Test func depth() {
     let text = String(repeating: "[", count: 200)
-    do { _ = try Value(json: text) } catch { #expect(error.message == "exceeded max depth") }
+    do { _ = try Value(json: text) } catch {
+      #expect(error.message == "exceeded max depth: kubestep's limit is 100 levels of nesting")
+    }
   }
 
   @Test func readsWhatItWrites() throws {

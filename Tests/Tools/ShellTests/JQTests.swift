@@ -43,7 +43,7 @@ import Testing
     var bench = Bench()
     let line = "jq -n 'reduce range(100000) as $i (null; [.]) | length'"
     let result = bench.run(line, at: .workstation)
-    #expect(result.exit == 5)
-    #expect(result.err == "jq: error (at <unknown>): Exceeds depth limit\n")
+    #expect(result.exit == 2)
+    #expect(result.err == "jq: kubestep's limit is 256 levels of nesting\n")
   }
 }

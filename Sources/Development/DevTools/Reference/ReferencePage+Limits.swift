@@ -75,7 +75,7 @@ struct LimitsTopic {
         name: "shell", title: "The shell and Linux commands",
         tables: [
           ShellLimitations.tables, MissingPrograms.tables,
-          [WorkstationFiles.limitations, DiskSurvey.limitations],
+          [WorkstationFiles.limitations],
         ],
         flags: FlagTables.linux.all + FlagTables.shell.all),
       .init(

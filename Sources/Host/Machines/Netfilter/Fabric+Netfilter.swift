@@ -118,7 +118,8 @@ extension Fabric {
     _ table: Int, _ chain: Int, _ hook: NetfilterHook, _ packet: inout Packet,
     _ here: NamespaceID, _ names: (String, String), depth: Int
   ) -> Verdict {
-    guard depth < 64, let count = self[here].netfilter?.tables[table].chains[chain].rules.count
+    guard depth < Netfilter.depthLimit.count,
+      let count = self[here].netfilter?.tables[table].chains[chain].rules.count
     else { return .drop }
     for index in 0..<count {
       guard let rule = self[here].netfilter?.tables[table].chains[chain].rules[index] else {

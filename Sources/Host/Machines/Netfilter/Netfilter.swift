@@ -1,3 +1,4 @@
+import Messages
 import Simulation
 import Wire
 
@@ -23,6 +24,8 @@ enum NetfilterHook: String, Sendable {
 
 /// A namespace's iptables rules, IP sets and tracked connections, as iptables-nft presents them.
 package struct Netfilter: Sendable {
+  static let depthLimit = Limit(64, "nested chains", "层嵌套的链")
+
   package struct Chain: Sendable {
     package let name: String
     /// The default verdict of a built-in chain; nil for a user-defined chain.

@@ -29,8 +29,9 @@ package struct HostSystem: Sendable {
   /// The number of calls in all earlier runs.
   private let effort: Int
   /// Limits on the calls of one run and of all runs. A run is a single event, so it must be short.
-  private static let callLimit = 100_000
-  private static let effortLimit = 4_000_000
+  private static let callLimit = Limit(100_000, "system calls", "次系统调用")
+  private static let effortLimit = Limit(
+    4_000_000, "system calls, counting those repeated after a wait", "次系统调用（含每次等待后的重放）")
 
   init(
     arguments: [String], input: String, namespace: NamespaceID, process: ProcessID,
@@ -49,10 +50,11 @@ package struct HostSystem: Sendable {
   package mutating func call(_ call: HostCall) throws(Interruption) -> HostAnswer {
     if isStopped { throw .suspended }
     calls += 1
-    if calls > Self.callLimit || effort + calls > Self.effortLimit {
+    if calls > Self.callLimit.count || effort + calls > Self.effortLimit.count {
+      let limit: Limit = calls > Self.callLimit.count ? Self.callLimit : Self.effortLimit
       isStopped = true
       output.add(
-        "\(arguments.first ?? ""): ended: it has run for too long (give it fewer rounds, such as -c 100)\n",
+        "\(arguments.first ?? ""): ended: \(limit.text.english) (give it fewer rounds, such as -c 100)\n",
         isError: true)
       throw .exited(137)
     }

@@ -129,6 +129,7 @@ struct IPTables {
       throw problem(&host, error.text, status: error.status)
     }
     if command == "-C" { return 0 }
+    try checkDepth(of: filter.tables[tableIndex], &host)
     if command == "-P", operands.last == "DROP", ComponentTraffic.chains.contains(chain ?? "") {
       host.reportComponentTraffic()
     }
@@ -140,6 +141,23 @@ struct IPTables {
     filter.updateTracking()
     _ = try host.change(.setNetfilter(filter))
     return 0
+  }
+
+  /// Fails if a packet could pass through too many chains, as it does in a loop.
+  static func checkDepth(of table: Netfilter.Table, _ host: inout HostSystem) throws(Interruption) {
+    var reached = Set(table.chains.indices.filter { table.chains[$0].policy != nil })
+    for _ in 0..<Netfilter.depthLimit.count where !reached.isEmpty {
+      let rules: [Rule] = reached.sorted().flatMap { table.chains[$0].rules }
+      reached = Set(
+        rules.compactMap { rule -> Int? in
+          switch rule.target {
+          case .chain(let name), .goto(let name): table.position(name)
+          default: nil
+          }
+        })
+    }
+    if reached.isEmpty { return }
+    throw host.fail(banner + "Too many links: " + Netfilter.depthLimit.text.english, status: 4)
   }
 
   /// Applies a modifying command, such as `-A`, to a table.

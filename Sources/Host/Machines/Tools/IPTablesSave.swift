@@ -38,6 +38,7 @@ enum IPTablesSave {
     do throws(RestoreProblem) {
       try read(host.input, into: &filter, keeps: keeps, counts: counts)
     } catch { throw host.fail(error.text, status: error.status) }
+    for table in filter.tables { try IPTables.checkDepth(of: table, &host) }
     if !isTest { _ = try host.change(.setNetfilter(filter)) }
     return 0
   }

@@ -1,3 +1,4 @@
+import Messages
 import Simulation
 import TLS
 import Wire
@@ -78,16 +79,23 @@ struct SecureClient {
     let input = host.input.trimmed
     if !input.isEmpty, input != "Q" {
       _ = try channel.send(Array(host.input.utf8), &host)
-      while waitsForAnswer,
-        case .bytes(let bytes) = try channel.receive(timeoutMicroseconds: 5_000_000, &host),
-        !bytes.isEmpty
-      {
-        host.print(String(decoding: bytes, as: UTF8.self), terminator: "")
-      }
+      if waitsForAnswer { try printAnswer(&channel, &host) }
     }
     if !waitsForAnswer { host.print("DONE") }
     try channel.close(&host)
     return 0
+  }
+
+  /// Prints what the server sends until it closes the connection, or pauses after its answer.
+  private func printAnswer(_ channel: inout Channel, _ host: inout HostSystem) throws(Interruption)
+  {
+    let limit = Limit(600, "seconds without an answer", "秒没有响应")
+    var received = try channel.receive(timeoutMicroseconds: Int64(limit.count) * 1_000_000, &host)
+    if case .timeout = received { throw host.fail(limit.message(from: "openssl").english) }
+    while case .bytes(let bytes) = received, !bytes.isEmpty {
+      host.print(String(decoding: bytes, as: UTF8.self), terminator: "")
+      received = try channel.receive(timeoutMicroseconds: 5_000_000, &host)
+    }
   }
 
   /// Verifies the chain and prints the result for each certificate. Returns OpenSSL's last error

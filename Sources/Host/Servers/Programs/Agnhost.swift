@@ -128,7 +128,11 @@ struct Agnhost: HTTPHandler {
       headers: HTTPHeaders([("Host", "\(target):\(port)"), ("Connection", "close")]))
     var found: [String] = []
     var problems: [String] = []
-    for _ in 0..<max(1, min(100, item("tries").flatMap { Int($0) } ?? 1)) {
+    let tries: Int = item("tries").flatMap { Int($0) } ?? 1
+    guard tries <= ServerHost.requestLimit.count else {
+      return HTTPResponse(400, ServerHost.requestLimit.text.english + "\n")
+    }
+    for _ in 0..<max(1, tries) {
       if case .bytes(let bytes) = try host.ask(target, port, request.bytes),
         let answer = HTTPResponse(bytes, isClosed: true)
       {

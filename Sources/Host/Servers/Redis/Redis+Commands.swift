@@ -119,11 +119,13 @@ extension Redis {
       keys[key] = .text(arguments[1])
       return .number(1)
     case "SETEX", "PSETEX":
-      guard let time = Int64(arguments[1]), time > 0, time < 1 << 40 else {
+      guard let time = Int64(arguments[1]), time > 0,
+        let expiry = Self.expiry(time, unit: name == "SETEX" ? 1000 : 1, after: now)
+      else {
         return .error("ERR invalid expire time in '\(name.lowercased())' command")
       }
       keys[key] = .text(arguments[2])
-      expiries[key] = now + time * (name == "SETEX" ? 1000 : 1)
+      expiries[key] = expiry
       return .ok
     case "GET": return .text(text())
     case "GETSET", "GETDEL":
@@ -180,10 +182,11 @@ extension Redis {
       case "GET": returnsOld = true
       case "EX", "PX":
         guard let time = options.popFirst().flatMap({ Int64($0) }) else { return Self.notNumber }
-        guard time > 0, time < 1 << 40 else {
+        guard time > 0, let end = Self.expiry(time, unit: option == "EX" ? 1000 : 1, after: now)
+        else {
           return .error("ERR invalid expire time in 'set' command")
         }
-        expiry = now + time * (option == "EX" ? 1000 : 1)
+        expiry = end
       default: return Self.syntax
       }
     }
@@ -227,10 +230,13 @@ extension Redis {
       expiries = [:]
       return .ok
     case "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT":
-      guard let time = Int64(arguments[1]), time.magnitude < 1 << 50 else { return Self.notNumber }
+      guard let time = Int64(arguments[1]) else { return Self.notNumber }
+      let unit: Int64 = name.hasPrefix("P") ? 1 : 1000
+      guard let expiry = Self.expiry(time, unit: unit, after: name.hasSuffix("AT") ? 0 : now) else {
+        return .error("ERR invalid expire time in '\(name.lowercased())' command")
+      }
       guard keys[key] != nil else { return .number(0) }
-      let factor: Int64 = name.hasPrefix("P") ? 1 : 1000
-      expiries[key] = (name.hasSuffix("AT") ? 0 : now) + time * factor
+      expiries[key] = max(0, expiry)
       return .number(1)
     case "TTL", "PTTL":
       guard keys[key] != nil else { return .number(-2) }
@@ -257,5 +263,10 @@ extension Redis {
       return .ok
     default: return nil
     }
+  }
+
+  /// In Unix milliseconds; nil on overflow.
+  private static func expiry(_ time: Int64, unit: Int64, after start: Int64) -> Int64? {
+    Int64(exactly: Int128(start) + Int128(time) * Int128(unit))
   }
 }

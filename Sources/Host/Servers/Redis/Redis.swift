@@ -1,5 +1,6 @@
 import Files
 import Messages
+import Simulation
 import Tree
 
 /// redis-server. This file has the configuration and the protocol. The commands are in `+Commands`
@@ -185,10 +186,10 @@ struct Redis: DatabaseServer, Server {
       "": 1, "b": 1, "k": 1000, "kb": 1024, "m": 1_000_000, "mb": 1 << 20, "g": 1_000_000_000,
       "gb": 1 << 30,
     ]
-    guard let number = Int(digits), number < 1 << 32,
+    guard let number = Int(digits),
       let unit = units[text.dropFirst(digits.count).lowercased()]
     else { return nil }
-    return String(number * unit)
+    return String(number *| unit)
   }
 
   // MARK: Requests

@@ -174,7 +174,7 @@ extension ScriptParser {
     }
     while consume("=") {
       guard targets.count < Self.maximumTerms else {
-        throw unsupported("so many names for one value")
+        throw unsupported("more than \(Self.maximumTerms) names for one value")
       }
       targets.append(try target(value))
       value = try list()

@@ -9,7 +9,11 @@ final class ScriptEffort {
   private static let partsPerStep = 100
   static let maximumParts = maximumSteps * partsPerStep
 
+  static let maximumValueDepth: Int = 20
+
   private var parts = 0
+  /// True once a value was nested too deeply to be formatted.
+  private(set) var isTooDeep: Bool = false
 
   var isSpent: Bool { steps >= Self.maximumSteps }
 
@@ -19,6 +23,12 @@ final class ScriptEffort {
   func takeStep() -> Bool {
     if !isSpent { steps += 1 }
     return !isSpent
+  }
+
+  /// Returns false, and sets `isTooDeep`, at the limit.
+  func enter(depth: Int) -> Bool {
+    if depth >= Self.maximumValueDepth { isTooDeep = true }
+    return !isTooDeep
   }
 
   /// Charges for creating or scanning `count` bytes or elements.

@@ -26,7 +26,7 @@ package struct ScriptInterpreter: Sendable {
   ) {
     let folders: [Substring] = (searchPath ?? "").split(separator: ":")
     let candidates: [String] =
-      name.contains("/") ? [name] : folders.prefix(64).map { "\($0)/\(name)" }
+      name.contains("/") ? [name] : folders.map { "\($0)/\(name)" }
     path = candidates.first { read($0) != nil } ?? ""
     let installed: String? = path.isEmpty ? nil : Self.version(ofProgram: read(path))
     isFromDistribution = installed != nil

@@ -87,7 +87,9 @@ struct ScriptParser {
 
   /// Called on entering a construct that can nest; `leave` is called at its end.
   mutating func enter(_ levels: Int = 1) throws(ScriptProblem) {
-    guard depth < Self.maximumDepth else { throw unsupported("code that is nested so deeply") }
+    guard depth < Self.maximumDepth else {
+      throw unsupported("code with more than \(Self.maximumDepth) levels of nesting")
+    }
     depth += levels
   }
 
@@ -173,7 +175,9 @@ struct ScriptParser {
       let level = Self.precedences[language]?[next.text], level >= minimumLevel
     {
       terms += 1
-      guard terms < Self.maximumTerms else { throw unsupported("so many terms in a row") }
+      guard terms < Self.maximumTerms else {
+        throw unsupported("\(Self.maximumTerms) terms in a row")
+      }
       var sign = next.text
       skip()
       if sign == "not" {
@@ -239,7 +243,7 @@ struct ScriptParser {
         return value
       }
     }
-    throw unsupported("so many calls in a row")
+    throw unsupported("\(Self.maximumTerms) calls in a row")
   }
 
   private mutating func subscripted(

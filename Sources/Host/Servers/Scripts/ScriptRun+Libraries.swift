@@ -172,7 +172,7 @@ extension ScriptRun {
       let end: Int64 = numbers.count > 1 ? numbers[1] : numbers.first ?? 0
       let step = numbers.count > 2 && numbers[2] != 0 ? numbers[2] : 1
       guard let count = Self.count(from: start, to: end, by: step), count < 100_000 else {
-        throw .unsupported("ranges of so many numbers")
+        throw .unsupported("ranges of 100000 numbers or more")
       }
       return list(stride(from: start, to: end, by: Int(step)).map { .number($0) })
     case "enumerate":
@@ -205,6 +205,7 @@ extension ScriptRun {
     case "Array.isArray": return .flag(object(args[0])?.kind == "list")
     case "JSON.stringify", "json.dumps":
       let text: String = json(try serializable(args[0]), spaced: language == .python)
+      try checkEffort()
       guard language == .python, args["ensure_ascii"] != .flag(false) else { return .text(text) }
       return .text(
         text.utf16.map {

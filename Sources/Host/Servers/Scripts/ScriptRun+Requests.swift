@@ -249,6 +249,7 @@ extension ScriptRun {
       } else {
         if isFlask { result = try serializable(result) }
         reply = HTTPResponse(200, json(result) + (isFlask ? "\n" : ""), type: "application/json")
+        try checkEffort()
       }
       reply.status = status ?? reply.status
       return reply

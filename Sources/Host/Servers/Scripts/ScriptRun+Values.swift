@@ -67,8 +67,8 @@ extension ScriptRun {
     if case .bytes(let content) = value { content } else { text(value) }
   }
 
-  /// Formats a value as `console.log` and `repr()` do.
-  func inspect(_ value: ScriptValue, depth: Int = 0) -> String {
+  /// Formats a value as `console.log` and `repr()` do. `parents` are the objects that it is in.
+  func inspect(_ value: ScriptValue, parents: [Int] = []) -> String {
     let isPython = language == .python
     guard effort.takeStep() else { return "" }
     switch value {
@@ -85,9 +85,16 @@ extension ScriptRun {
       return isPython ? "<\(name)>" : "[Function: \(name)]"
     case .object(let id):
       let object = memory[id]
-      guard depth < 4 else { return isPython ? "..." : "[Object]" }
-      if object.kind == "list" {
-        let items = object.items.map { inspect($0, depth: depth + 1) }.joined(separator: ", ")
+      let isList: Bool = object.kind == "list"
+      if isPython, parents.contains(id) { return isList ? "[...]" : "{...}" }
+      // Node's default depth is 2.
+      if !isPython, parents.count > 2, !object.items.isEmpty || !object.fields.names.isEmpty {
+        return isList ? "[Array]" : "[Object]"
+      }
+      guard effort.enter(depth: parents.count) else { return "" }
+      if isList {
+        let items = object.items.map { inspect($0, parents: parents + [id]) }.joined(
+          separator: ", ")
         if object.isTuple { return "(\(items)\(object.items.count == 1 ? "," : ""))" }
         return isPython || items.isEmpty ? "[\(items)]" : "[ \(items) ]"
       }
@@ -98,7 +105,7 @@ extension ScriptRun {
       }
       if object.kind == "error" { return text(value) }
       let members = zip(object.fields.names, object.fields.values).map { name, value in
-        (isPython ? "'\(name)'" : name) + ": " + inspect(value, depth: depth + 1)
+        (isPython ? "'\(name)'" : name) + ": " + inspect(value, parents: parents + [id])
       }.joined(separator: ", ")
       return isPython || members.isEmpty ? "{\(members)}" : "{ \(members) }"
     }
@@ -112,7 +119,9 @@ extension ScriptRun {
     if case .bytes = value {
       throw error("TypeError", "Object of type bytes is not JSON serializable")
     }
-    guard language == .python, depth < 20, effort.takeStep(), let object = object(value) else {
+    guard language == .python, effort.takeStep(), let object = object(value),
+      effort.enter(depth: depth)
+    else {
       return value
     }
     for part in object.items + object.fields.values { _ = try serializable(part, depth: depth + 1) }
@@ -135,7 +144,7 @@ extension ScriptRun {
       return Value.string(text).json()
     case .object(let id):
       let object = memory[id]
-      guard depth < 20 else { return "null" }
+      guard effort.enter(depth: depth) else { return "" }
       if object.kind == "list" {
         return "["
           + object.items.map { json($0, spaced: spaced, depth: depth + 1) }.joined(separator: comma)

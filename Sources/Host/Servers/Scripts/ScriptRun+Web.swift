@@ -24,7 +24,9 @@ extension ScriptRun {
     case "next": return .nothing
     case "flask.jsonify":
       let value: ScriptValue = args.values.isEmpty ? record(args.named) : args[0]
-      return page(200, json(try serializable(value)) + "\n", "application/json")
+      let text: String = json(try serializable(value))
+      try checkEffort()
+      return page(200, text + "\n", "application/json")
     case "flask.redirect":
       let response = page(302, "", "text/html; charset=utf-8")
       setHeader(response, "Location", text(args[0]))
@@ -260,6 +262,7 @@ extension ScriptRun {
           isText ? "text/html; charset=utf-8" : "application/json; charset=utf-8")
       }
       add(&self, isText ? text(args[0]) : json(args[0]))
+      try checkEffort()
       memory[id].fields["isDone"] = .flag(true)
     case "sendFile":
       let path = text(args[0])

@@ -196,7 +196,11 @@ struct ScriptRun {
     try checkEffort()
   }
 
-  private func checkEffort() throws(ScriptStop) {
+  func checkEffort() throws(ScriptStop) {
+    if effort.isTooDeep {
+      throw .unsupported(
+        "formatting a value with more than \(ScriptEffort.maximumValueDepth) levels")
+    }
     if effort.isSpent {
       throw .unsupported(
         "a script that takes more than \(ScriptEffort.maximumSteps) steps in one go")
@@ -427,7 +431,7 @@ struct ScriptRun {
     case .object(let id):
       if memory[id].kind == "router" { return try callMethod(callee, "handle", arguments) }
       guard let function = memory[id].code else { break }
-      guard depth < 40 else { throw .unsupported("calls that are nested so deeply") }
+      guard depth < 40 else { throw .unsupported("more than 40 nested calls") }
       depth += 1
       defer { depth -= 1 }
       let scope = memory.add(ScriptObject(kind: "scope", parent: memory[id].parent))

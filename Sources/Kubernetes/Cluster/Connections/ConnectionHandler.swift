@@ -20,8 +20,6 @@ struct PendingExchange: Sendable {
 /// an upstream response, this starts an exchange (one DNS lookup or connection), and later passes
 /// the same request to the server again with the answers so far.
 enum ConnectionHandler {
-  /// The most upstream requests that a server may make before it responds.
-  private static let maxUpstreamRequests: Int = 200
   /// The most concurrent upstream requests of a server: half of nginx's `worker_connections`.
   private static let mostExchanges: Int = 512
 
@@ -71,7 +69,10 @@ enum ConnectionHandler {
         sealed, to: incoming, closes: closes, session: session,
         afterMicroseconds: env.responseDelay(for: place), cause: cause)
     case .answered(.incomplete): break
-    case .waits where answers.count >= maxUpstreamRequests, .refused:
+    case .waits where answers.count >= ServerHost.requestLimit.count:
+      ContainerLogging.appendLog([.init(exceeding: ServerHost.requestLimit)], at: place, &env)
+      env.reply([], to: incoming, closes: true, cause: cause)
+    case .refused:
       env.reply([], to: incoming, closes: true, cause: cause)
     case .waits(let upstream):
       startExchange(upstream, for: incoming, at: place, answers: answers, cause: cause, &env)

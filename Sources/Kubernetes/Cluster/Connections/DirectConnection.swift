@@ -1,10 +1,14 @@
 import Machines
+import Messages
 import Servers
 import TLS
 import Wire
 
 /// Requests between servers that are made as direct calls, without frames or simulated time.
 enum DirectConnection {
+  /// Two servers may proxy to each other forever.
+  private static let depthLimit = Limit(8, "proxies in a row", "层连续的代理")
+
   typealias Observer = (ProcessContext.Place, _ port: UInt16, ServerDecision) -> Void
 
   /// Performs a server's DNS lookup or upstream request. `depth` counts the proxies so far.
@@ -31,9 +35,13 @@ enum DirectConnection {
     peer: String? = nil, isSecure: Bool = false, depth: Int,
     _ env: inout some ConnectionEnvironment, decided: Observer = { _, _, _ in }
   ) -> [UInt8]? {
-    // Limit the depth, because two servers may proxy to each other forever.
-    guard depth < 8, let target = EndpointResolver.listener(on: address, port, from: place, env)
-    else { return nil }
+    guard depth < depthLimit.count else {
+      ContainerLogging.appendLog([.init(exceeding: depthLimit)], at: place, &env)
+      return nil
+    }
+    guard let target = EndpointResolver.listener(on: address, port, from: place, env) else {
+      return nil
+    }
     let request = ServerRequest(
       port: target.port, peer: peer ?? env.address(of: place) ?? "127.0.0.1", bytes: bytes,
       session: isSecure ? .ofMessages : nil)
@@ -47,7 +55,11 @@ enum DirectConnection {
       case .answered(.incomplete): return []
       case .refused: return nil
       case .waits(let upstream):
-        guard answers.count < 100 else { return [] }
+        guard answers.count < ServerHost.requestLimit.count else {
+          ContainerLogging.appendLog(
+            [.init(exceeding: ServerHost.requestLimit)], at: target.place, &env)
+          return []
+        }
         answers.append(answer(upstream, from: target.place, depth: depth + 1, &env))
       }
     }

@@ -27,23 +27,6 @@ extension System {
     return Place(container: container.id, on: context.place.machineName)
   }
 
-  /// The output of a container in all of its runs, line by line.
-  package mutating func log(at place: ProcessContext.Place) -> [Process.Piece] {
-    let world = world
-    let answer = tape.perform(at: {
-      let log = world.log(at: place)
-      let isRunning: Bool = world.runtimeContainer(at: place)?.isRunning == true
-      let lines = log.map {
-        ContainerLog.lines($0.previous ?? PagedArray())
-          + ContainerLog.lines($0.current, isGrowing: isRunning)
-      }
-      return .pieces(
-        lines.map { $0.map { Process.Piece(stream: $0.stream, text: $0.text + "\n", at: $0.at) } })
-    })
-    if case .pieces(let pieces?) = answer { return pieces }
-    return []
-  }
-
   /// The files that a container has changed over its image.
   package mutating func changedFiles(at place: ProcessContext.Place) -> FileTree {
     let world = world

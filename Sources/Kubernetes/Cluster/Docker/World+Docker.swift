@@ -55,6 +55,13 @@ extension World: DockerEnvironment {
     !docker.engines.isEmpty && !docker.foregroundContainers(of: pid).isEmpty
   }
 
+  /// True if all containers that a process shows listen on a port, so that none ends by itself.
+  package func showsOnlyServers(_ pid: Int) -> Bool {
+    docker.foregroundContainers(of: pid).allSatisfy { host, container, _ in
+      servers(at: Place(container: container.id, on: host)).contains { !$0.ports.isEmpty }
+    }
+  }
+
   /// True if a process is attached to containers that are not about to exit, so that a user would
   /// wait until Ctrl-C.
   /// - Parameter timeout: how long the containers may run before they count as endless.

@@ -1,4 +1,5 @@
 import Files
+import Messages
 import Patterns
 import Tree
 
@@ -11,10 +12,11 @@ package struct DiskQuery: Sendable {
   /// The glob for `ls` without `-a`.
   package static let visible: String = "[!.]*"
   /// The maximum number of entries in one response, and in one walk.
-  package static let entryLimit: Int = 5_000
-  /// The last row of a response that is incomplete.
-  static let truncationMark: String = "+"
-  private static let largestSearchedFile: Int = 1 << 20
+  package static let entryLimit = Limit(5_000, "entries in a listing of your disk", "个条目（列出真实磁盘）")
+  /// What the budget of `rows` is at the start of a line.
+  package static let searchLimit = Limit(mebibytes: 8, "in a search of your disk", "（搜索真实磁盘）")
+  /// The last row of a response that is incomplete. With a name, it marks a file that was not searched.
+  private static let truncationMark: String = "+"
 
   package let path: String
   /// Empty to ask about `path` itself.
@@ -38,19 +40,30 @@ package struct DiskQuery: Sendable {
     }
     let expressions: [Regex] = self.expressions
     var rows: String = ""
-    var isTruncated: Bool = matching.count > Self.entryLimit
-    for name in matching.prefix(Self.entryLimit) {
+    guard matching.count <= Self.entryLimit.count else { return Self.truncationMark + "\n" }
+    for name in matching {
       guard let node = node(name) else { continue }
       var size: Int = node.size
       if !search.isEmpty, !node.isFolder {
-        let isSkipped: Bool = size > min(budget, Self.largestSearchedFile)
-        if isSkipped { isTruncated = true } else { budget -= size }
+        let isSkipped: Bool = size > budget
+        if isSkipped { rows += Self.truncationMark + "/" + name + "\n" } else { budget -= size }
         if isSkipped || !Self.matches(text(name) ?? "", expressions) { size = 0 }
       }
       rows += "\(String(node.mode, radix: 8)) \(size) \(node.changed) \(name)"
       rows += node.isFolder ? "/\n" : "\n"
     }
-    return rows + (isTruncated ? Self.truncationMark + "\n" : "")
+    return rows
+  }
+
+  static func isTruncated(_ rows: String) -> Bool {
+    rows.split(separator: "\n").last == truncationMark[...]
+  }
+
+  /// The names of the files that exceeded the budget.
+  static func unsearched(in rows: String) -> [String] {
+    rows.split(separator: "\n").filter { $0.hasPrefix(truncationMark + "/") }.map {
+      String($0.dropFirst(truncationMark.count + 1))
+    }
   }
 
   /// Parses a response.

@@ -30,11 +30,6 @@ package enum PathLimitations {
     return abridgedViews["/proc/PID/status"]?.asAdvice
   }
 
-  /// The note for a file whose beginning is dropped, because output has made it too large.
-  static func truncatedFile(_ name: String) -> Limitation? {
-    machineFiles["redirected output over 1 MiB", shownAs: name]
-  }
-
   /// The note for a non-resource path of the API server.
   static func endpoint(_ path: String) -> Limitation? {
     let names: [String] = endpoints.rows.flatMap(\.names)

@@ -92,7 +92,9 @@ struct ProcFiles<Source: ProcFileSource>: FileLayer {
   /// namespace than the reader. Returns that namespace's view and the path in it.
   private func foreignPath(_ parts: [Substring], _ entry: ProcessEntry) -> (FileView, String)? {
     let home = entry.isolation.container ?? Place(machine: place.machineName)
-    guard home != place, parts[2] != "exe", parts.count < 40,
+    // Each link is a level of recursion.
+    let links: Int = parts.count { $0 == "root" || $0 == "cwd" }
+    guard home != place, parts[2] != "exe", links < 14,
       let start = linkTarget(parts[2], of: entry)
     else { return nil }
     let inner = parts.dropFirst(3).joined(separator: "/")

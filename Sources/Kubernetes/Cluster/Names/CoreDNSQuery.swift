@@ -1,4 +1,5 @@
 import Machines
+import Messages
 import Servers
 import Tree
 import Wire
@@ -6,6 +7,8 @@ import Wire
 /// One query passing through the plugins of a CoreDNS server block, in the order of `plugin.cfg`.
 /// Each plugin's function returns nil to pass the query to the next plugin.
 struct CoreDNSQuery<Source: EndpointSource> {
+  private static var hopLimit: Limit { Limit(8, "aliases or forwarders in a row", "个连续的别名或转发") }
+
   let env: Source
   /// The container that runs this CoreDNS.
   let place: ProcessContext.Place
@@ -111,9 +114,13 @@ struct CoreDNSQuery<Source: EndpointSource> {
       if answer.answers[index].name == inner.name { answer.answers[index].name = question.name }
     }
     // The target of an ExternalName Service goes through the plugins again.
-    if question.type == DNS.address, hops < 4, case .alias(let name)? = answer.answers.last?.data,
+    if question.type == DNS.address, case .alias(let name)? = answer.answers.last?.data,
       !name.hasSuffix("." + ClusterNames.zone)
     {
+      guard hops < Self.hopLimit.count else {
+        error = Self.hopLimit.text.english
+        return question.failure(.serverFailure)
+      }
       var next = CoreDNSQuery(
         env: env, place: place, server: server, records: records, hops: hops + 1)
       answer.answers += next.answer(DNS.Message(question: name, identifier: 0)).answers
@@ -142,7 +149,7 @@ struct CoreDNSQuery<Source: EndpointSource> {
         return ClusterNames.forwarded(question)
       }
       let target = EndpointResolver.listener(on: address, port, from: place, env)
-      if hops < 4, let target, let other = env.coreDNS(at: target.place) {
+      if hops < Self.hopLimit.count, let target, let other = env.coreDNS(at: target.place) {
         error = nil
         hasTimedOut = false
         guard let block = other.corefile.server(for: question.name, on: target.port) else {

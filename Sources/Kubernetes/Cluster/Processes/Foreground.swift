@@ -32,6 +32,9 @@ extension System {
     }
   }
 
+  /// True for a typed command without a timeout.
+  package var holdsPrompt: Bool { deadline == nil && world.process(pid)?.role == .typed }
+
   /// True when standard output is a terminal, not a pipe or a file.
   package var printsToTerminal: Bool {
     if case .screen = outputSink { context.isTerminal } else { false }
@@ -66,6 +69,18 @@ extension World {
   package func syncsFiles(_ pid: Int) -> Bool {
     guard case .fileChange? = processes[pid].tape.pending else { return false }
     return processes[pid].running.contains { $0.words.first?.contains("docker") == true }
+  }
+
+  /// True if the running command's result matters after it: its output goes to a file, or another
+  /// command would follow it, as in a list or a pipeline.
+  package func isResultAwaited(of pid: Int) -> Bool {
+    if processes[pid].writesToFile { return true }
+    return [0, 1].contains { (status: Int32) in
+      var copy: World = self
+      copy.interruptCommand(
+        pid, with: .stopped(status), cause: processes[pid].startedBy ?? EventID(0))
+      return copy.processes[pid].commandStartedAt != processes[pid].commandStartedAt
+    }
   }
 
   /// True when a program reads a watch of the API server or etcd, which it can stop without ending its line.

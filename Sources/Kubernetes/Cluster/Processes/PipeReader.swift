@@ -4,7 +4,9 @@
 /// hold back all output. Whenever it waits, the later stages therefore run on a copy of `System`
 /// and show their output so far. That trial run is a *preview*.
 package struct PipeReader: Sendable {
-  fileprivate let pipe: Sink
+  let pipe: Sink
+  /// The pipe's content if the writer never ends.
+  package internal(set) var endless: EndlessText?
   fileprivate let canClose: Bool
   fileprivate let preview: @Sendable (inout System) -> Bool
   /// The number of bytes in the pipe at the last preview.

@@ -1,4 +1,5 @@
 import Files
+import Messages
 import Resources
 import Simulation
 import Store
@@ -61,6 +62,8 @@ package struct Process: Sendable {
   package internal(set) var isTrapping = false
   /// True when the process is, or contains, an interactive shell: Ctrl-C ends the command that runs in that shell.
   package internal(set) var isInteractiveShell = false
+  /// True if the running command's output goes to a file.
+  var writesToFile: Bool = false
   /// Where its current command runs. During `kubectl exec`, this differs from `context.place`.
   var place: ProcessContext.Place
   /// The chain of commands that it was running at the end of its last run, outermost first.
@@ -207,7 +210,14 @@ package enum Halt: Error, Sendable {
   package static let brokenPipe = Halt.exit(141, "")
   /// The exit of a program that SIGKILL ends.
   static let killed = Halt.exit(137, "")
+  /// The exit of a program that has reached a `Limit` and said so.
+  package static let refused = Halt.exit(2, "")
   package static func failure(_ message: String) -> Halt { .exit(1, message) }
+
+  /// The refusal of a parser, which has no `System` for `refuse`.
+  package static func exceeded(_ limit: Limit, by program: String) -> Halt {
+    .exit(2, limit.message(from: program).english)
+  }
 }
 
 /// Runs a command line. The shell implements this protocol, because its target depends on this one.

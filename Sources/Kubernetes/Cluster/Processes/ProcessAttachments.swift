@@ -26,7 +26,7 @@ enum ProcessAttachments {
   /// shell to run a typed line does not count: that line is expected to finish.
   static func isWatching(_ pid: Int, _ env: some ProcessLifecycleEnvironment) -> Bool {
     switch env.processes[pid].tape.pending {
-    case .nextEvent?, .fileChange?: true
+    case .nextEvent?, .fileChange?, .logChange?: true
     case .store(let query)?: query.isWatch
     case .attach(let other, seen: _, forInput: _)?: !env.processes[other].isInteractiveShell
     // A container's server runs until it is stopped.
@@ -45,10 +45,11 @@ enum ProcessAttachments {
     let log = env.runtime.logs[process.context.place]
     // If the container has restarted, its current log belongs to the new main process.
     let isCurrent = env.runtime.mainProcesses[process.context.place] == other || !process.isRunning
-    let pieces = isCurrent ? Array((log?.current ?? PagedArray()).dropFirst(seen)) : []
+    let pieces = isCurrent ? log?.pieces(after: seen) ?? [] : []
     let prompt = process.isRunning ? process.inputPrompt : nil
     guard !pieces.isEmpty || !process.isRunning || forInput && prompt != nil else { return nil }
-    return AttachUpdate(pieces: pieces, prompt: prompt, isOver: !process.isRunning)
+    return AttachUpdate(
+      pieces: pieces, seen: log?.count ?? seen, prompt: prompt, isOver: !process.isRunning)
   }
 
   /// Sends the new output or the exit of `other` to the processes that are attached to it. If it

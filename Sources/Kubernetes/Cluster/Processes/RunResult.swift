@@ -29,6 +29,8 @@ struct RunResult: Sendable {
   /// True if the shell has a trap for SIGTERM.
   let isTrapping: Bool
   let isInteractiveShell: Bool
+  /// True if the running command's output goes to a file.
+  let writesToFile: Bool
   let place: ProcessContext.Place
   /// True if a command has begun since the previous result.
   let hasBegunCommand: Bool
@@ -78,6 +80,7 @@ struct RunResult: Sendable {
     hasShortTape = system.hasShortTape
     parsedInputs = system.parsedInputs
     isInteractiveShell = system.interactiveShellDepth > 0
+    writesToFile = system.outputSink.isFile
     place = system.place
     hasBegunCommand = system.hasBegunCommand
     system.hasBegunCommand = false
@@ -117,18 +120,23 @@ extension Process {
       } else {
         status = try interpreter.run(line, &system)
       }
+      // Output and file changes are dropped from the moment that the effort is spent.
+      if system.effort.isSpent { throw .spent }
     } catch {
       switch error {
       case .suspended: break
       case .exit(let code, let message):
         if !message.isEmpty { system.printError(message) }
         status = code
-      case .spent where role == .typed && resumeCount > Self.longRun && !system.hasCheckpointed:
+      case .spent
+      where role == .typed && resumeCount > Self.longRun && !system.hasCheckpointed
+        && !system.hasFilledFile:
         // The effort accumulated over many waits, so report the line's limit and exit like
         // timeout(1).
+        let limit: Text = Limit(system.effort.limit, "steps for one command", "步（单条命令）").text
         let message = Text(
-          "This line was ended: it exceeded the work limit for one command. Its changes so far are kept. Split it into smaller commands, or limit the number of iterations.\n",
-          "此行已终止：超出了单条命令的工作量上限。已完成的更改会保留。请拆成几条命令，或限制循环次数。\n")
+          "This line was ended: \(limit.english). Its changes so far are kept. Split it into smaller commands, or limit the number of iterations.\n",
+          "此行已终止：\(limit.chinese)。已完成的更改会保留。请拆成几条命令，或限制循环次数。\n")
         // A polling loop without a deadline has a more specific message.
         let inLoop: Text? = deadline != nil ? nil : poll?.wrappedValue.message(at: system.world.now)
         system.pieces.append(.error, (inLoop ?? message)[context.language])
@@ -139,6 +147,7 @@ extension Process {
         status = 137
       }
     }
+    if let status { system.session.status = status }
     return RunResult(draining: &system, status: status)
   }
 }

@@ -49,6 +49,8 @@ package enum Syscall: Sendable {
   case use(memory: Int64, cpu: Int64)
   /// Waits for a write to a file, or forever if the file's location is unknown.
   case fileChange(FileLocation?)
+  /// Waits until one of the containers has a line after its position in the log, or has stopped.
+  case logChange([(place: ProcessContext.Place, seen: Int)])
   /// Starts a server, and waits until it exits or daemonizes.
   case serve([String], ProcessContext.Place, ShellSession, isRedirected: Bool)
   /// Waits for a network tool's output after the first `seen` bytes, or for its exit.
@@ -144,6 +146,8 @@ package enum SyscallResult: Sendable {
 /// An update for a process that is attached to a container's main process.
 package struct AttachUpdate: Sendable {
   package let pieces: [Process.Piece]
+  /// The position in the container's log after these pieces.
+  package let seen: Int
   /// The prompt of the container's program; nil when it is not waiting for a line.
   package let prompt: String?
   package let isOver: Bool

@@ -4,6 +4,8 @@ import Simulation
 // program suspends. When the timer fires, the pending call completes as interrupted, which sets
 // `isOverdue` and unwinds the command. `lostPlace` is a container that ended with the process inside.
 extension System {
+  package var hasDeadline: Bool { deadline != nil }
+
   /// Runs `work` with a time limit, as timeout(1) does. Returns false if the time ran out.
   package mutating func limit(
     to time: Milliseconds, _ work: (inout System) throws(Halt) -> Void

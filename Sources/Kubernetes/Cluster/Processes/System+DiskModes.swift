@@ -5,12 +5,25 @@ extension System {
   /// defaults.
   package mutating func diskModes(in folder: String) throws(Halt) -> [String: UInt16] {
     guard context.place == .workstation else { return [:] }
-    let path = World.diskPath(absolute(folder))
-    let request: String = path + (path == "/" ? "/" : "//")
+    let request: String = modeRequest(for: folder)
     let answer: SyscallResult =
       if let cached = prefetched[request] { cached } else { try perform(.diskFile(request)) }
     // A walk needs the modes once for each file, so cache them until it ends.
     if diskWalk != nil { prefetched[request] = answer }
+    return Self.modes(in: answer)
+  }
+
+  /// The same for several folders, with a single wait.
+  mutating func diskModes(in folders: [String]) throws(Halt) -> [[String: UInt16]] {
+    try diskFiles(folders.map(modeRequest)).map(Self.modes)
+  }
+
+  private func modeRequest(for folder: String) -> String {
+    let path: String = World.diskPath(absolute(folder))
+    return path + (path == "/" ? "/" : "//")
+  }
+
+  private static func modes(in answer: SyscallResult) -> [String: UInt16] {
     guard case .file(let text?, _) = answer else { return [:] }
     var modes: [String: UInt16] = [:]
     for line in text.split(separator: "\n") {

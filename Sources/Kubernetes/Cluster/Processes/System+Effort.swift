@@ -15,7 +15,7 @@ extension System {
   }
 
   package mutating func beginCommand() throws(Halt) {
-    effort.beginCommand()
+    effort.spendOnCall()
     if tape.next == nil { hasBegunCommand = true }
     try checkEffort()
   }
@@ -31,22 +31,47 @@ extension System {
 
   /// Enters a nested command (`env`, `xargs`, `sh -c`, `on HOST`). Pair it with `leaveLevel`.
   package mutating func enterLevel() throws(Halt) {
-    guard levels < Self.levelLimit else { throw .exit(2, "sh: too many levels of nesting") }
+    guard levels < Self.levelLimit.count else { throw refuse(Self.levelLimit, by: "sh") }
     levels += 1
   }
 
   package mutating func leaveLevel() { levels -= 1 }
 
   /// Each level uses stack space, and a thread has only half a megabyte.
-  private static let levelLimit = 60
+  private static let levelLimit: Limit = .nesting(60)
 
-  /// The error message of a program that was ended for exceeding its effort limit.
+  /// Says that a command has reached a limit, and returns the exit to throw.
+  ///
+  /// The message ignores redirections, and the shell does not pass the command's output on to a
+  /// pipe or a substitution (see `refusalCount`). A refusal thus never looks like an empty result.
+  /// - Parameter program: nil for the program that is running.
+  package mutating func refuse(_ limit: Limit, by program: String? = nil) -> Halt {
+    refusalCount += 1
+    let name: String = program ?? running.last?.words.first ?? "sh"
+    if !isPreview {
+      write(limit.message(from: name)[context.language] + "\n", to: .screen(.error))
+    }
+    return .refused
+  }
+
+  /// Compiles a pattern; nil if it is invalid.
+  package mutating func regex(_ pattern: String, _ syntax: Expression.Syntax) throws(Halt) -> Regex?
+  {
+    do throws(Expression.Failure) { return try Regex(pattern, syntax) } catch {
+      if let limit = error.limit { throw refuse(limit) }
+      return nil
+    }
+  }
+
+  /// The error message of a program that was ended by `Halt.spent`.
   func spentText() -> String {
-    let commands = effort.commands
-    let size = effort.bytes / 1_000_000
+    if hasFilledFile { return Self.fileLimit.message(from: "sh: ended")[context.language] }
+    let start: Text = Limit(effort.limit, "steps", "步").message(from: "sh: ended")
+    let commands: Text = Limit(effort.limit / Effort.costOfCommand, "commands", "条命令").amount
+    let size: Int = effort.limit * Effort.bytesPerStep / 1_000_000
     return Text(
-      "sh: ended: \(commands) commands and \(size) MB of text without a pause are more than one line may take here. Do it in smaller parts, or let time pass in between (sleep 1).",
-      "sh: 已终止：不间断地执行了 \(commands) 条命令、处理了 \(size) MB 文本，超出一行命令的上限。请分成几次执行，或在中间停一下（sleep 1）。"
+      "\(start.english) without a pause, or about \(commands.english) or \(size) MB of text. Do it in smaller parts, or let time pass in between (sleep 1).",
+      "\(start.chinese)不间断的工作，约合 \(commands.chinese)或 \(size) MB 文本。请分成几次执行，或在中间停一下（sleep 1）。"
     )[context.language]
   }
 }

@@ -1,7 +1,10 @@
 import Files
+import Messages
 
 // Changing files and directories. Changes affect only the simulated disks, never the real disk.
 extension System {
+  package static let fileLimit = Limit(mebibytes: 32, "in a file", "（单个文件）")
+
   /// Creates or replaces a file. Like the other functions that change files, it returns the error,
   /// or nil on success.
   @discardableResult
@@ -121,12 +124,28 @@ extension System {
 
   mutating func append(_ text: String, to location: FileLocation) {
     if isPreview || effort.isSpent { return }
-    if case .node(let node)? = disks[location.disk, location.path], let existing = node.text,
-      existing.utf8.count + text.utf8.count > 1 << 20
-    {
-      report(PathLimitations.truncatedFile(FilePath.split(location.path).name))
+    // In a replay, `disks` already holds this text and later ones.
+    if writeCount >= progress.writes {
+      let existing: String? = disks[location.disk]?.text(at: location.path)
+      let size: Int = (existing?.utf8.count ?? 0) + text.utf8.count
+      guard size <= Self.fileLimit.count else { return endAtFileLimit() }
+      // Each append copies the file, which matters above a mebibyte.
+      effort.spend((size >> 20) * 1_000)
     }
     make(.append(location, text, time: world.now.unixSeconds))
+  }
+
+  /// Ends the whole program, because a write cannot throw.
+  private mutating func endAtFileLimit() {
+    hasFilledFile = true
+    effort.spend(.max)
+  }
+
+  /// Charges for the content of a file. Binary data, as from `dd` or `truncate`, is much cheaper to
+  /// create than text.
+  mutating func spend(storing text: String) {
+    let isBinary: Bool = text.utf8.suffix(1_024).contains { $0 < 8 }
+    effort.spend(bytes: text.utf8.count / (isBinary ? 16 : 1))
   }
 
   /// Makes the change that `work` computes, if the file system allows it. On the workstation, a
@@ -137,8 +156,8 @@ extension System {
     _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileChange
   ) -> FileProblem? {
     if case .text(let text)? = content {
-      // A file of zeros (`dd`, `truncate`) is much cheaper to create than other text.
-      effort.spend(bytes: text.utf8.count / (text.utf8.suffix(64).allSatisfy { $0 == 0 } ? 16 : 1))
+      spend(storing: text)
+      if text.utf8.count > Self.fileLimit.count { endAtFileLimit() }
     }
     if isPreview || effort.isSpent { return nil }
     reportRootRights(at: path, work)

@@ -9,6 +9,8 @@ package enum Sink: Hashable, Sendable {
   case file(FileLocation)
   case nowhere
   indirect case both(Sink, Sink)
+
+  var isFile: Bool { if case .file = self { true } else { false } }
 }
 
 /// A run's screen output. A replay prints everything again, so this type counts bytes and keeps
@@ -73,7 +75,7 @@ extension System {
       write(text, to: first)
       return write(text, to: second)
     }
-    effort.spend(bytes: text.utf8.count)
+    if sink.isFile { spend(storing: text) } else { effort.spend(bytes: text.utf8.count) }
     if effort.isSpent { return }
     notePrinted(text, to: sink)
     switch sink {
@@ -109,7 +111,7 @@ extension System {
 
   /// Prints a line of a pipe's preview to `sink`, unless that is a file.
   package mutating func show(_ line: String, beside sink: Sink) {
-    if case .file = sink { return }
+    if sink.isFile { return }
     write(line + "\n", to: sink)
   }
 }

@@ -113,7 +113,7 @@ extension System {
     guard case .number(let pid) = try perform(.spawn(line: line, context, session)) else {
       preconditionFailure("a start was answered by something else")
     }
-    guard pid >= 0 else { throw .exit(2, "sh: 1: Cannot fork") }
+    guard pid >= 0 else { throw refuse(World.processLimit, by: "sh") }
     return pid
   }
 

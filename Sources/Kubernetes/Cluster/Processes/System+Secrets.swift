@@ -17,7 +17,9 @@ extension System {
   /// Deterministic pseudorandom bytes, which differ for each process and each point in its run.
   package mutating func uniqueBytes(for purpose: String) -> [UInt8] {
     let moment = now().microseconds
+    // The iterations of a loop can have the same time and the same position after a checkpoint.
+    let call: Int = tape.forgottenCount << 32 + tape.position + skippedAnswers
     return SHA256.bytes(
-      of: Array("\(hostName) \(pid) \(moment) \(tape.position + skippedAnswers) \(purpose)".utf8))
+      of: Array("\(hostName) \(pid) \(moment) \(call) \(purpose)".utf8))
   }
 }

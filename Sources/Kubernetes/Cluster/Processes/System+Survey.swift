@@ -1,14 +1,10 @@
 import Files
-import Messages
 import Tree
 
 /// The names and metadata of some files on the real disk, by absolute path. It has no contents.
 package struct DiskSurvey: Sendable {
-  package static let limitations = LimitationTable(
-    "Files on your disk", in: .shell, values: ["largeFolders": largeFolders])
-
-  fileprivate static let largeFolders: String = "large folders on the real disk"
-
+  /// The files that were too large to search, by absolute path.
+  package fileprivate(set) var unsearched: [String] = []
   fileprivate var nodes: [String: Result<FileNode, FileProblem>] = [:]
   fileprivate var names: [String: [String]] = [:]
 
@@ -43,7 +39,9 @@ extension System {
       }
     }
     var folders: [String] = roots.filter { (try? node(at: $0, or: disk).get())?.isFolder == true }
-    for _ in 0..<min(depth, 40) where !folders.isEmpty {
+    for level in 0..<depth {
+      if folders.isEmpty { break }
+      guard level < FileView.depthLimit.count else { throw refuse(FileView.depthLimit) }
       folders = try list(folders, into: &disk, matching: glob, search: search)
         .filter { !isSkipped($0) && simulatedFile($0) != .removed }
     }
@@ -60,13 +58,15 @@ extension System {
     let all: [String] = folders.map(absolute).filter { $0.dropFirst().contains("/") }
     var pending: ArraySlice<String> = all[...]
     var subfolders: [String] = []
-    var isTruncated: Bool = false
-    while !pending.isEmpty, disk.nodes.count < DiskQuery.entryLimit {
+    while !pending.isEmpty {
+      guard disk.nodes.count <= DiskQuery.entryLimit.count else {
+        throw refuse(DiskQuery.entryLimit)
+      }
       let batch: [String] = Array(pending.prefix(100))
       pending.removeFirst(batch.count)
       for (folder, rows) in zip(batch, try responses(batch, glob: glob, search: search)) {
-        isTruncated =
-          isTruncated || rows.split(separator: "\n").contains(DiskQuery.truncationMark[...])
+        guard !DiskQuery.isTruncated(rows) else { throw refuse(DiskQuery.entryLimit) }
+        disk.unsearched += DiskQuery.unsearched(in: rows).map { folder + "/" + $0 }
         for (name, node) in DiskQuery.entries(in: rows) {
           disk.nodes[folder + "/" + name] = .success(node)
           disk.names[folder, default: []].append(name)
@@ -75,7 +75,6 @@ extension System {
         }
       }
     }
-    if isTruncated || !pending.isEmpty { report(DiskSurvey.limitations[DiskSurvey.largeFolders]) }
     return subfolders
   }
 

@@ -1,7 +1,10 @@
 import Files
+import Messages
 
 // Reading and writing directory trees, for `tar` and `docker cp`.
 extension System {
+  private static let treeLimit = Limit(20_000, "files in a copy", "个文件（单次复制）")
+
   /// The file or directory at a path and everything below it. Entries have relative paths, so the
   /// root's path is empty. The result is empty if the path does not exist.
   package mutating func files(below path: String) throws(Halt) -> [TarArchive.Entry] {
@@ -19,7 +22,8 @@ extension System {
     _ path: String, _ relativePath: String, _ found: inout [TarArchive.Entry], depth: Int,
     mode: UInt16?
   ) throws(Halt) {
-    guard depth < 40, found.count < 20_000 else { return }
+    guard depth <= FileView.depthLimit.count else { throw refuse(FileView.depthLimit) }
+    guard found.count < Self.treeLimit.count else { throw refuse(Self.treeLimit) }
     try spend()
     let node: FileNode
     if case .success(let known) = self.node(at: path, followsLast: false) {
@@ -38,8 +42,9 @@ extension System {
     found.append(TarArchive.Entry(relativePath, node))
     guard node.isFolder else { return }
     let children = try entries(in: path)
+    guard found.count + children.count <= Self.treeLimit.count else { throw refuse(Self.treeLimit) }
     let modes = try diskModes(in: path)
-    try prefetch(children.filter { !$0.isFolder }.prefix(20_000).map { path + "/" + $0.name })
+    try prefetch(children.filter { !$0.isFolder }.map { path + "/" + $0.name })
     for entry in children {
       let next = (path == "/" ? "" : path) + "/" + entry.name
       try collect(

@@ -21,7 +21,7 @@ extension System {
   ) -> (pid: Int, printed: Int)? {
     let world = world
     let answer = tape.perform(at: { .number(world.runtime.mainProcesses[place] ?? -1) })
-    let count = tape.perform(at: { .number(world.runtime.logs[place]?.current.count ?? 0) })
+    let count = tape.perform(at: { .number(world.runtime.logs[place]?.count ?? 0) })
     guard case .number(let pid) = answer, pid >= 0, case .number(let printed) = count else {
       return nil
     }

@@ -44,7 +44,7 @@ import Tree
 ///
 /// The extensions, by group:
 /// - Replay: `+Effort`, `+Deadline`, `+Iterations`, `+Parts`, `Lookahead`, `ParsedInputs`
-/// - Streams: `+Output`, `+Typing`, `+PipedInput`, `+Editing`, `PipeReader`
+/// - Streams: `+Output`, `+Typing`, `+PipedInput`, `+Editing`, `PipeReader`, `EndlessText`
 /// - Files: `+Files` (reading), `+FileWriting`, `+Trees`, and, for the real disk, `+Survey`,
 ///   `+Prefetch` and `DiskWalk`
 /// - Processes and machines: `+Programs`, `+Processes`, `+Servers`, `+Machines`, `+Accounts`
@@ -121,6 +121,8 @@ package struct System: Sendable {
   private(set) var baseSignals: Int
   /// The effort that this run has spent so far.
   package var effort: Effort
+  /// The number of calls to `refuse` in this run.
+  package internal(set) var refusalCount: Int = 0
   /// The steps of `effort` that earlier results of this run account for.
   var reportedEffort: Int = 0
   /// The time at which `timeout` ends the current command.
@@ -146,6 +148,10 @@ package struct System: Sendable {
   var commandHasNote: Bool = false
   /// True during a preview, which has no effects: a pipe's last command shows output while its first still waits.
   package var isPreview = false
+  /// How much of its standard input the latest filter needed.
+  package var inputUse: InputUse = .unread
+  /// True if `fileLimit`, rather than the effort limit, has ended the program.
+  var hasFilledFile: Bool = false
   /// True once `deadline` has passed.
   var isOverdue = false
   /// True after Ctrl-C has ended a line of an interactive shell. Every command fails until its next prompt.
@@ -160,6 +166,8 @@ package struct System: Sendable {
   var outerTraps: StringMap?
   /// The standard input for the next line that is run on another machine or in another container.
   package var standardInput = ""
+  /// Set while the running command has only the beginning of an endless standard input.
+  package var endlessInput: EndlessText?
   fileprivate(set) var checkpoint: (any ProgramState)?
   /// True when this run has made a checkpoint.
   private(set) var hasCheckpointed: Bool = false

@@ -270,8 +270,7 @@ extension UnitLog {
   static let runtimeError: String =
     "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial unix /var/run/containerd/containerd.sock: connect: no such file or directory\""
 
-  /// The errors that a running kubelet logs every five seconds while containerd is down. Only the
-  /// last minute of each outage is generated.
+  /// The errors that a running kubelet logs every five seconds while containerd is down.
   func runtimeErrorLines(on host: String, pid: (Instant) -> Int, until now: Instant) -> [Process
     .Piece]
   {
@@ -284,8 +283,7 @@ extension UnitLog {
     for entry in changes + [Entry(host: host, unit: "kubelet", at: now, change: .stopped)] {
       if let start = since?.microseconds {
         let end: Int64 = entry.at.microseconds
-        let skipped: Int64 = max(0, (end - start) / 5_000_000 - 12)
-        for time in stride(from: start + skipped * 5_000_000, through: end, by: 5_000_000) {
+        for time in stride(from: start, through: end, by: 5_000_000) {
           let at = Instant(microseconds: time)
           let prefix: String =
             "kubelet[\(pid(at))]: E\(Timestamp(microseconds: at.unixMicroseconds).klogText)    \(pid(at)) "

@@ -75,6 +75,7 @@ extension World {
     effort += run.chargedEffort
     processes[pid].isTrapping = run.isTrapping
     processes[pid].isInteractiveShell = run.isInteractiveShell
+    processes[pid].writesToFile = run.writesToFile
     processes[pid].place = run.place
     processes[pid].running = run.running
     keepFailures(of: run, by: pid)
@@ -214,6 +215,7 @@ extension World {
     case .open(let listener)?: open(listener, for: pid, cause: cause)
     case .stay?: break
     case .fileChange?: fileWatchers.append(pid)
+    case .logChange?: logWatchers.append(pid)
     case .serve(let words, let place, let session, let isRedirected)?:
       startServer(words, at: place, session, isRedirected: isRedirected, for: pid, cause: cause)
     case .toolOutput(let tool, let seen)?:

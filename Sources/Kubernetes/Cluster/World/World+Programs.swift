@@ -1,3 +1,4 @@
+import Messages
 import Simulation
 import Store
 
@@ -35,7 +36,8 @@ extension World: ProcessLifecycleEnvironment {
   }
 
   /// False once the limit on concurrent processes is reached.
-  var canFork: Bool { activeProcessIDs.count < 1_000 }
+  var canFork: Bool { activeProcessIDs.count < Self.processLimit.count }
+  static let processLimit = Limit(1_000, "processes", "个进程")
 
   // MARK: Exits and signals
 

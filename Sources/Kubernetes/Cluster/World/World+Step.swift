@@ -21,6 +21,7 @@ extension World {
     var effects = Effects(now: now, event: event.id)
     journal.isDuringEvent = true
     handle(event, &effects)
+    if !logWatchers.isEmpty { notifyLogWatchers(cause: event.id) }
     journal.append(
       JournalEntry(
         id: event.id, at: event.at, cause: event.cause, signal: event.signal,

@@ -61,6 +61,8 @@ package struct World: Sendable {
   var unitLog = UnitLog()
   /// The processes that wait for a write to a file.
   var fileWatchers: [Int] = []
+  /// The processes that wait for a line in a container's log.
+  var logWatchers: [Int] = []
   /// Each process `pid` that is attached to a container's main process `other`.
   var attachments: [(pid: Int, other: Int)] = []
   /// Counts the actions of processes that are not reads, such as writing a file or starting,

@@ -1,4 +1,5 @@
 import ClusterAPI
+import Messages
 import Resources
 import Simulation
 
@@ -73,18 +74,21 @@ package struct Cloud: Sendable {
   private var externalCount: UInt32 = 0
   private var internalCount: UInt32 = 0
 
+  static let addressLimit = Limit(200, "addresses", "个地址")
+
   package init(isGKE: Bool) { self.isGKE = isGKE }
 
-  /// Returns the next unused address, or nil if the pool of 200 is exhausted. External addresses
+  /// Returns the next unused address, or nil if the pool is exhausted. External addresses
   /// come from TEST-NET-3 (RFC 5737), and internal ones from the end of GKE's default subnet,
   /// 10.128.0.0/20.
   mutating func allocateAddress(isInternal: Bool) -> String? {
     let used = Set(loadBalancers.compactMap(\.address) + httpLoadBalancers.compactMap(\.address))
-    for _ in 0..<200 {
+    let size = UInt32(Self.addressLimit.count)
+    for _ in 0..<size {
       if isInternal { internalCount += 1 } else { externalCount += 1 }
       // The pools start at 10.128.15.9 and 203.0.113.9.
       let bits: UInt32 =
-        isInternal ? 0x0A80_0F09 + internalCount % 200 : 0xCB00_7109 + externalCount % 200
+        isInternal ? 0x0A80_0F09 + internalCount % size : 0xCB00_7109 + externalCount % size
       let address = IPv4Address(bits).description
       if !used.contains(address) { return address }
     }

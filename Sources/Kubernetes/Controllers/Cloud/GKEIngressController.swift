@@ -44,6 +44,9 @@ package enum GKEIngressController {
     let remaining = balancer.requested + provisioningTime - context.now
     if remaining > .zero { return context.requeue(after: remaining) }
     guard let address = balancer.address ?? cloud.allocateAddress(isInternal: false) else {
+      context.event(
+        ingress, "Sync", "Error syncing to GCP: " + Cloud.addressLimit.text.english, isWarning: true
+      )
       return context.requeue(after: .seconds(300))
     }
     cloud.httpLoadBalancers[index].address = address

@@ -65,7 +65,7 @@ package enum LoadBalancerController {
     guard let address = balancer.address ?? cloud.allocateAddress(isInternal: isInternal) else {
       context.event(
         service, "SyncLoadBalancerFailed",
-        "Error syncing load balancer: failed to ensure load balancer: no address is available",
+        "Error syncing load balancer: failed to ensure load balancer: \(Cloud.addressLimit.text.english)",
         isWarning: true)
       return context.requeue(after: .seconds(300))
     }

@@ -80,13 +80,17 @@ extension Swarm {
     return nil
   }
 
-  /// Assigns each unspecified published port a free number from 30000 to 32767.
-  private func assigningPorts(_ spec: SwarmSpec) -> SwarmSpec {
+  private var noFreePort: DockerResponse { .failure(500, "no port from 30000 to 32767 is free") }
+
+  /// Assigns each unspecified published port a free number from 30000 to 32767; nil if none is left.
+  private func assigningPorts(_ spec: SwarmSpec) -> SwarmSpec? {
     var spec = spec
-    var taken = services.flatMap(\.spec.template.ports).map(\.host)
+    var taken = Set(services.flatMap(\.spec.template.ports).map(\.host))
     for index in spec.template.ports.indices where spec.template.ports[index].host == 0 {
-      let free = (UInt16(30_000)...32_767).first { !taken.contains($0) } ?? 30_000
-      taken.append(free)
+      guard let free = (UInt16(30_000)...32_767).first(where: { !taken.contains($0) }) else {
+        return nil
+      }
+      taken.insert(free)
       spec.template.ports[index].host = free
     }
     return spec
@@ -94,7 +98,7 @@ extension Swarm {
 
   private mutating func create(_ requested: SwarmSpec, at now: Instant) -> DockerResponse? {
     let id = newID()
-    var spec = assigningPorts(requested)
+    guard var spec = assigningPorts(requested) else { return noFreePort }
     if spec.name.isEmpty { spec.name = "service_" + id.prefix(8) }
     if services.contains(where: { $0.spec.name == spec.name }) {
       return .failure(
@@ -111,7 +115,7 @@ extension Swarm {
     _ name: String, _ requested: SwarmSpec, at now: Instant
   ) -> DockerResponse? {
     guard let index = service(name) else { return missing("service", name) }
-    let spec = assigningPorts(requested)
+    guard let spec = assigningPorts(requested) else { return noFreePort }
     if let conflict = conflict(spec, except: services[index].id) { return conflict }
     set(index, spec, as: .updating, at: now)
     return nil

@@ -105,7 +105,8 @@ extension Kubelet {
     guard let container = worker[container: spec.name], container.isRunning,
       container.probes[kind].due <= effects.now, let probe = spec.probe(kind)
     else { return }
-    let text = String(output.prefix(1024))
+    // `maxReadLength` in pkg/probe/exec.
+    let text = String(output.prefix(10 << 10))
     if status == 127, lacksProgram, let program = probe.exec?.command.first {
       let cause =
         program.contains("/")

@@ -13,7 +13,7 @@ extension ServerRunner {
     let before: RunningServer = env.servers(at: place)[index]
     // A server cannot suspend. When it needs a response from another server, it throws `.waiting`.
     // The loop performs that request and reruns the server from its saved state with all responses
-    // so far, up to 100. Only the last run's files and output are kept.
+    // so far. Only the last run's files and output are kept.
     var answers: [UpstreamResponse] = []
     while true {
       var running: RunningServer = before
@@ -25,17 +25,21 @@ extension ServerRunner {
       // True if a server in another container holds the lock on this server's data.
       host.isDataLocked = DataLocks.isLocked(for: type(of: running.server), at: place, env)
       var status: Int32?
+      var refusal: [ServerHost.LogEntry] = []
       do throws(ServerHalt) { try running.server.wake(&host) } catch {
-        if case .waiting = error, let question = host.pendingRequest, answers.count < 100 {
-          // The depth is 0 because a timer, not another request, caused this request.
-          answers.append(env.answer(question, from: place, depth: 0))
-          continue
+        if case .waiting = error, let question = host.pendingRequest {
+          if answers.count < ServerHost.requestLimit.count {
+            // The depth is 0 because a timer, not another request, caused this request.
+            answers.append(env.answer(question, from: place, depth: 0))
+            continue
+          }
+          refusal = [ServerHost.LogEntry(exceeding: ServerHost.requestLimit)]
         }
         status = if case .exit(let code) = error { code } else { 1 }
       }
       env.writeFiles(host.files.changes)
       report(host, at: place, process: running.process, &env)
-      print(host.log, &env)
+      print(host.log + refusal, &env)
       if let status {
         // Only the container's main server has no starter. Record its failure for the container, or
         // clear it after a success.

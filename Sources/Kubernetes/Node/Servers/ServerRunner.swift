@@ -146,8 +146,12 @@ package enum ServerRunner {
             server: nil, status: status, log: host.log, waited: host.waited,
             failure: status == 0 ? nil : host.failure)
         }
-        guard let question = host.pendingRequest, answers.count < 100 else {
+        guard let question = host.pendingRequest else {
           return ServerStart(server: nil, status: 1, log: host.log)
+        }
+        guard answers.count < ServerHost.requestLimit.count else {
+          let refusal = ServerHost.LogEntry(exceeding: ServerHost.requestLimit)
+          return ServerStart(server: nil, status: 1, log: host.log + [refusal])
         }
         answers.append(env.answer(question, from: place, depth: 0))
       }

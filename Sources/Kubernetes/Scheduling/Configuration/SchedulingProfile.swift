@@ -1,3 +1,4 @@
+import Messages
 import Tree
 
 /// One entry of `profiles`: the plugins that schedule the pods with its `schedulerName`.
@@ -96,7 +97,9 @@ struct SchedulingProfile: Hashable, Sendable {
         }
         if plugin.points.contains(point) {
           // The bound keeps sums of scores within 32 bits.
-          let weight = max(-1_000_000, min(entry["weight"]?.int ?? 0, 1_000_000))
+          let limit = Limit(1_000_000, "for a weight", "（权重）")
+          let weight: Int64 = entry["weight"]?.int ?? 0
+          guard weight.magnitude <= limit.count else { throw .init(limit.text.english) }
           found[name] = weight == 0 ? 1 : weight
         } else if section == point {
           throw .init("plugin \(goQuoted(name)) does not extend \(type) plugin")

@@ -77,7 +77,9 @@ extension ChartFunctions {
       return TemplateValue(items: lines.map(TemplateValue.string), type: TemplateList.strings)
     case "Glob":
       guard let pattern = PathPattern(extended: try call.onlyString()) else {
-        throw .notSimulated("the file pattern \(goQuoted(try call.onlyString()))")
+        throw .notSimulated(
+          "the file pattern \(goQuoted(try call.onlyString())), which is malformed or expands to more than \(PathPattern.limit.count) characters"
+        )
       }
       for path in files.keys { try call.engine.spend(pattern.size * path.utf8.count) }
       var members: [(String, TemplateValue)] = []

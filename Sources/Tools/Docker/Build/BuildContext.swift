@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Messages
 import Patterns
 import Simulation
 
@@ -21,8 +22,9 @@ struct BuildContext {
   /// Recording stops once there are 500.
   private(set) var listed: [String] = []
 
-  static let fileLimit: Int = 5_000
-  private static let depthLimit: Int = 40
+  private static let fileLimit = Limit(
+    5_000, "files in a build context. List folders such as node_modules in .dockerignore",
+    "个文件（构建上下文）。请把 node_modules 等目录写入 .dockerignore")
 
   /// Reads the files that match the `sources` patterns. `DOCKERFILE.dockerignore` takes precedence
   /// over the folder's `.dockerignore`.
@@ -52,9 +54,6 @@ struct BuildContext {
     files = walk.files
     size = walk.size
     listed = walk.listed
-    if walk.isTruncated {
-      system.report(BuildLimitations.features[BuildLimitations.largeContext])
-    }
   }
 
   /// The files of an archive on standard input. BuildKit applies no `.dockerignore` to these.
@@ -76,7 +75,6 @@ struct BuildContext {
     var listed: [String] = []
     var size: Int = 0
     var count: Int = 0
-    var isTruncated: Bool = false
     /// A stack of the folders that remain to be listed.
     var pendingFolders: [String] = [""]
 
@@ -109,13 +107,11 @@ struct BuildContext {
       return walk.wants(path, isFolder: isFolder)
         && (!ignored.excludes(path) || isFolder && ignored.mayInclude(below: path))
     }
-    let room =
-      relativePath.count(where: { $0 == "/" }) < Self.depthLimit ? Self.fileLimit - walk.count : 0
-    if entries.count > room {
-      entries = Array(entries.prefix(room))
-      walk.isTruncated = true
+    guard relativePath.count(where: { $0 == "/" }) < FileView.depthLimit.count else {
+      throw system.refuse(FileView.depthLimit)
     }
     walk.count += entries.count
+    guard walk.count <= Self.fileLimit.count else { throw system.refuse(Self.fileLimit) }
     let isOnDisk = entries.contains {
       system.simulatedFile(root + relativePath + "/" + $0.name) == nil
     }

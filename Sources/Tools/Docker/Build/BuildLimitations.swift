@@ -19,14 +19,13 @@ package enum BuildLimitations {
   static let compression: String = "bzip2, xz, zstd and large gzip archives"
   static let copiedProgram: String = "COPY --from of a compiled program"
   static let folderAsBase: String = "FROM --build-context NAME=DIR"
-  static let largeContext: String = "build context > \(BuildContext.fileLimit) files"
 
   static let features = LimitationTable(
     "Docker builds and images", in: .build,
     values: [
       "remoteSource": remoteSource, "remoteContext": remoteContext, "copiedProgram": copiedProgram,
-      "gzipLimit": String(GzipFile.limit >> 20), "compression": compression,
-      "folderAsBase": folderAsBase, "largeContext": largeContext,
+      "gzipLimit": String(GzipFile.limit.count >> 20), "compression": compression,
+      "folderAsBase": folderAsBase,
     ])
 
   static let anyPath: String = "/usr, /etc and other system paths"

@@ -1,3 +1,4 @@
+import Messages
 import Patterns
 import Resources
 import Tree
@@ -5,6 +6,8 @@ import Tree
 /// Expands variables and removes quotes in an instruction's arguments (`frontend/dockerfile/shell`
 /// of moby/buildkit).
 struct DockerfileLexer {
+  private static let depthLimit: Limit = .nesting(20)
+
   enum Mode {
     case argument
     /// Quotes are ordinary characters.
@@ -57,7 +60,7 @@ struct DockerfileLexer {
   private func read(
     _ rest: inout Scalars, until end: Unicode.Scalar?, depth: Int
   ) throws(DockerfileError) -> String {
-    guard depth < 20 else { throw DockerfileError("syntax error: bad substitution") }
+    guard depth < Self.depthLimit.count else { throw DockerfileError(Self.depthLimit.text.english) }
     var result = ""
     var expanded = 0
     var quote: Unicode.Scalar?
@@ -180,7 +183,10 @@ struct DockerfileLexer {
     _ pattern: Glob, _ text: ArraySlice<Unicode.Scalar>, _ effort: inout Effort
   ) throws(DockerfileError) -> Bool {
     effort.spend(1)
-    guard !effort.isSpent else { throw DockerfileError("argument list too long") }
-    return pattern.matches(text, &effort)
+    let isMatch: Bool = pattern.matches(text, &effort)
+    guard !effort.isSpent else {
+      throw DockerfileError(Limit(effort.limit, "steps", "步").text.english)
+    }
+    return isMatch
   }
 }

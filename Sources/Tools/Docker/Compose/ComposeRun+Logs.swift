@@ -7,8 +7,8 @@ import Simulation
 // (`mainProgram`), whose next output can be awaited, or a built-in server such as nginx, which has
 // no process and only appends to its log.
 extension ComposeRun {
-  /// A process can wait for the output of only one container, so several containers are polled each
-  /// second. Polling ends after `quietSeconds` without output, or after `pollingSeconds` in total.
+  /// Several containers are polled each second while they start. Polling ends after `quietSeconds`
+  /// without output, or after `pollingSeconds` in total.
   private static let quietSeconds: Int = 10
   private static let pollingSeconds: Int = 60
 
@@ -25,10 +25,9 @@ extension ComposeRun {
     return 0
   }
 
-  /// Follows the logs for `up` without `--detach`. For containers in `before`, output from before
-  /// this command is skipped.
+  /// Follows the logs for `up` without `--detach`. Output from before this command is skipped.
   func attach(
-    to services: [ComposeService], logsBefore before: [DockerContainer],
+    to services: [ComposeService],
     _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
     let started = try containers(&docker, of: services.map(\.name))
@@ -43,15 +42,11 @@ extension ComposeRun {
     docker.system.print("Attaching to \(shown.map(shortName).joined(separator: ", "))")
     // From here on, interrupting the client stops the containers.
     for container in started { _ = try docker.try(.attach(container.id, .stop)) }
-    var seen = shown.map { container in
-      before.contains { $0.id == container.id }
-        ? docker.system.log(at: docker.system.place(of: container)).count { $0.at < docker.began }
-        : 0
-    }
+    var seen: [Int] = shown.map { _ in 0 }
     let logOptions = try LogOptions(flags, now: docker.system.now())
     guard
       let status = try follow(
-        shown, running: Array(shown.indices), seen: &seen, logOptions, &docker)
+        shown, running: Array(shown.indices), seen: &seen, since: docker.began, logOptions, &docker)
     else { return 0 }
     docker.system.print("Aborting on container exit...")
     for container in try containers(&docker, of: services.map(\.name)).reversed() {
@@ -64,9 +59,10 @@ extension ComposeRun {
   /// Prints the containers' output until all have exited. Returns the exit code of a container
   /// whose exit aborts `up`, or nil if none does.
   ///
-  /// `running` holds indices into `all`, and `seen` counts the printed log lines of each container.
+  /// `running` holds indices into `all`, and `seen` the position in the log of each container.
   private func follow(
-    _ all: [DockerContainer], running: [Int], seen: inout [Int], _ logOptions: LogOptions,
+    _ all: [DockerContainer], running: [Int], seen: inout [Int], since start: Instant = .zero,
+    _ logOptions: LogOptions,
     _ docker: inout DockerClient
   ) throws(Halt) -> Int32? {
     var running = running
@@ -74,7 +70,8 @@ extension ComposeRun {
     var quietPolls = 0
     while true {
       let states = try docker.containers()
-      quietPolls = printNewLines(of: all, seen: &seen, logOptions, &docker) ? 0 : quietPolls + 1
+      quietPolls =
+        printNewLines(of: all, seen: &seen, since: start, logOptions, &docker) ? 0 : quietPolls + 1
       // Report the containers that have exited since the last round.
       for index in running {
         let current = states.first { $0.id == all[index].id }
@@ -84,26 +81,18 @@ extension ComposeRun {
         if aborts, status != 0 || !flags.bool("abort-on-container-failure") { return status }
         running.removeAll { $0 == index }
       }
-      // Collect the processes that can be awaited, with that of `--exit-code-from` first.
-      var programs: [(index: Int, pid: Int)] = []
-      for index in running {
-        guard let program = docker.system.mainProgram(of: docker.system.place(of: all[index]))
-        else {
-          continue
-        }
-        let decidesStatus = all[index].service == flags.string("exit-code-from")
-        programs.insert((index, program.pid), at: decidesStatus ? 0 : programs.count)
+      let logs: [(place: Place, seen: Int)] = running.map {
+        (docker.system.place(of: all[$0]), seen[$0])
       }
+      let hasProgram: Bool = logs.contains { docker.system.mainProgram(of: $0.place) != nil }
       let isPolling = quietPolls < Self.quietSeconds && polls < Self.pollingSeconds
       // As with `docker logs --follow`, built-in servers offer no output to wait for.
-      if programs.isEmpty, running.isEmpty || !isPolling || polls == 0 && !aborts {
+      if !hasProgram, running.isEmpty || !isPolling || polls == 0 && !aborts {
         if !running.isEmpty { docker.system.stopFollowing() }
         return nil
       }
-      // With one container left, or once polling has ended, block until that process prints.
-      if let (index, pid) = programs.first, running.count == 1 || !isPolling,
-        try !docker.system.attached(to: pid, seen: seen[index], forInput: false).isOver
-      {
+      if hasProgram, running.count == 1 || !isPolling {
+        try docker.system.awaitLog(of: logs)
         continue
       }
       polls += 1
@@ -114,18 +103,20 @@ extension ComposeRun {
   /// Prints the unseen log lines in time order. Returns false if there are none. `appliesFilters`
   /// selects them with `--tail`, `--since` and `--until`.
   private func printNewLines(
-    of all: [DockerContainer], seen: inout [Int], _ logOptions: LogOptions,
+    of all: [DockerContainer], seen: inout [Int], since start: Instant = .zero,
+    _ logOptions: LogOptions,
     appliesFilters: Bool = false,
     _ docker: inout DockerClient
   ) -> Bool {
     var lines: [(name: String, piece: Process.Piece)] = []
     for (index, container) in all.enumerated() {
-      let log = docker.system.log(at: docker.system.place(of: container))
-      let newLines = Array(log.dropFirst(seen[index]))
+      let place: Place = docker.system.place(of: container)
+      let newLines: [Process.Piece] = docker.system.log(at: place, after: &seen[index]).filter {
+        $0.at >= start
+      }
       lines += (appliesFilters ? logOptions.selectLines(newLines) : newLines).map {
         (shortName(container), $0)
       }
-      seen[index] = log.count
     }
     let width = all.map { shortName($0).count }.max() ?? 0
     for (name, piece) in lines.sorted(by: { $0.piece.at < $1.piece.at }) {

@@ -38,7 +38,7 @@ extension ComposeRun {
     if flags.bool("wait") { try awaitHealth(of: services, &docker) }
     if !starts || flags.bool("detach") || flags.bool("wait") { return 0 }
     if flags.bool("watch") { return try follow(changesOf: services, &docker) }
-    return try attach(to: services, logsBefore: before, &docker)
+    return try attach(to: services, &docker)
   }
 
   /// Sorts services by how many conditions they transitively wait for. The real Compose starts

@@ -1,4 +1,5 @@
 import Cluster
+import Containers
 import Simulation
 
 /// Connects the client's standard streams to a container's main process, for commands such as
@@ -12,8 +13,8 @@ struct DockerAttachment {
   let hasTerminal: Bool
   /// True when signals sent to the docker client are forwarded to the container.
   var forwardsSignals = true
-  /// The number of log lines that existed before attaching, which are skipped.
-  var earlierLines: Int = 0
+  /// The position in the log before attaching. Earlier lines are skipped.
+  var logStart: Int = 0
   /// When the client attached, if the process was already running. Earlier output is skipped.
   var attachedAt: Instant?
 
@@ -25,6 +26,7 @@ struct DockerAttachment {
   /// Relays input and output until the process exits, and returns its exit code. With `--rm`, the
   /// container may already be gone by then.
   func run(_ docker: inout DockerClient) throws(Halt) -> Int32 {
+    if isInteractive { try docker.system.readInputToEnd() }
     let place = docker.system.place(of: container)
     if forwardsSignals { _ = try docker.try(.attach(container.id, .signal)) }
     guard let program = docker.system.mainProgram(of: place) else {
@@ -48,7 +50,7 @@ struct DockerAttachment {
         docker.system.write(
           piece.text, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
       }
-      seen += update.pieces.count
+      seen = update.seen
       // Without a recorded exit status, report an interruption (128 + SIGINT).
       if update.isOver { return try docker.system.end(of: program.pid)?.status ?? 130 }
       guard let prompt = update.prompt else { continue }
@@ -67,22 +69,23 @@ struct DockerAttachment {
   private func follow(
     _ place: ProcessContext.Place, _ docker: inout DockerClient
   ) throws(Halt) -> Int32 {
-    var seen = earlierLines
-    func show(_ docker: inout DockerClient) {
-      let log = docker.system.log(at: place)
-      for line in log.dropFirst(seen) {
+    var seen: Int = logStart
+    func show(_ docker: inout DockerClient) throws(Halt) {
+      guard docker.system.logRange(at: place).lowerBound <= seen else {
+        throw docker.system.refuse(ContainerLog.limit)
+      }
+      for line in docker.system.log(at: place, after: &seen) {
         let isOutput = line.stream == .output || hasTerminal
         docker.system.write(
           line.text, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
       }
-      seen = log.count
     }
-    show(&docker)
+    try show(&docker)
     try docker.system.awaitInitialization(at: place)
-    show(&docker)
+    try show(&docker)
     var status: Int32 = 0
     if case .success(.ended(let code)) = try docker.try(.wait(container.id)) { status = code }
-    show(&docker)
+    try show(&docker)
     return status
   }
 }

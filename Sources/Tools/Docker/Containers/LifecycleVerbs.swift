@@ -76,14 +76,14 @@ struct StartVerb: DockerVerb {
       throw .failure("you cannot start and attach multiple containers at once")
     }
     let container = try docker.container(flags.positional[0])
-    // Count the existing log lines, so that only new output is shown.
-    let earlier = docker.system.log(at: docker.system.place(of: container)).count
+    // Only new output is shown.
+    let logStart: Int = docker.system.logRange(at: docker.system.place(of: container)).upperBound
     // Piped input must be connected before the container's process starts.
     let isPiped: Bool = flags.bool("interactive") && docker.openPipe(to: container)
     _ = try docker.ask(.start(container.id))
     return try DockerAttachment(
       container: container, isInteractive: flags.bool("interactive"),
-      hasTerminal: container.createOptions.hasTerminal, earlierLines: earlier, isPiped: isPiped
+      hasTerminal: container.createOptions.hasTerminal, logStart: logStart, isPiped: isPiped
     ).run(&docker)
   }
 }
@@ -107,7 +107,7 @@ struct DockerAttachVerb: DockerVerb {
       container: container,
       isInteractive: container.createOptions.isInteractive && !flags.bool("no-stdin"),
       hasTerminal: container.createOptions.hasTerminal, forwardsSignals: flags.bool("sig-proxy"),
-      earlierLines: docker.system.log(at: docker.system.place(of: container)).count,
+      logStart: docker.system.logRange(at: docker.system.place(of: container)).upperBound,
       attachedAt: docker.system.now()
     ).run(&docker)
   }

@@ -18,15 +18,15 @@ struct DockerLogsVerb: DockerVerb {
     let container = try docker.container(flags.positional[0])
     let logOptions = try LogOptions(flags, now: docker.system.now())
     let place = docker.system.place(of: container)
-    let existingLines = docker.system.log(at: place)
-    for line in logOptions.selectLines(existingLines) {
+    var seen: Int = 0
+    for line in logOptions.selectLines(docker.system.log(at: place, after: &seen)) {
       print(line, container, logOptions, &docker)
     }
     guard flags.bool("follow"), flags.string("until").isEmpty, container.isRunning else { return 0 }
     // A built-in server has no process to follow, so show its startup log and stop.
     guard let program = docker.system.mainProgram(of: place) else {
       try docker.system.awaitInitialization(at: place)
-      for line in docker.system.log(at: place).dropFirst(existingLines.count) {
+      for line in docker.system.log(at: place, after: &seen) {
         print(line, container, logOptions, &docker)
       }
       docker.system.stopFollowing()
@@ -35,14 +35,14 @@ struct DockerLogsVerb: DockerVerb {
     // A command that waits resumes by running again from its start. Saving `seen`, the count of
     // output pieces so far, lets it skip the iterations that have finished.
     var loop: NestedLoop? = docker.system.enterNestedLoop()
-    var seen: Int = loop?.state as? Int ?? 0
+    seen = loop?.state as? Int ?? seen
     while true {
       docker.system.save(seen, in: &loop)
       let update = try docker.system.attached(to: program.pid, seen: seen, forInput: false)
-      for line in update.pieces where existingLines.last.map({ line.at > $0.at }) ?? true {
+      for line in update.pieces {
         print(line, container, logOptions, &docker)
       }
-      seen += update.pieces.count
+      seen = update.seen
       if update.isOver { return 0 }
     }
   }

@@ -18,6 +18,7 @@ struct RunVerb: DockerVerb {
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     var options = try RunFlags.createOptions(flags, &docker)
     options.isExpectedToEnd = !flags.bool("detach")
+    if options.isInteractive, !flags.bool("detach") { try docker.system.readInputToEnd() }
     if options.hasTerminal, options.isInteractive, !flags.bool("detach"), !docker.input.isEmpty {
       docker.system.explain(
         Reason(

@@ -73,13 +73,9 @@ struct DockerClient {
     }
   }
 
-  /// Copies a container's bind mount sources from the real disk, and reports any that are too
-  /// large.
+  /// Copies a container's bind mount sources from the real disk.
   mutating func shareBindMounts(of container: String) throws(Halt) {
-    for source in try system.shareBindMounts(ofContainer: container, on: machine) {
-      report(
-        feature: "-v of a large directory", shownAs: "-v " + source)
-    }
+    try system.shareBindMounts(ofContainer: container, on: machine)
   }
 
   private var engineHost: String { machine.isEmpty ? system.context.place.machineName : machine }

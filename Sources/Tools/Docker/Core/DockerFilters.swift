@@ -7,6 +7,8 @@ import Resources
 /// `label` filter.
 struct DockerFilters {
   private let pairs: [(key: String, value: String)]
+  /// The `name` filters that are valid.
+  private var namePatterns: [Regex] = []
 
   /// `keys` are the simulated filter keys, and `unsimulated` the real ones that produce a note. Any
   /// other key is an error.
@@ -30,6 +32,9 @@ struct DockerFilters {
       }
     }
     self.pairs = pairs
+    for (key, value) in pairs where key == "name" {
+      if let pattern = try docker.system.regex(value, .perl) { namePatterns.append(pattern) }
+    }
   }
 
   func values(_ key: String) -> [String] { pairs.filter { $0.key == key }.map(\.value) }
@@ -49,10 +54,8 @@ struct DockerFilters {
 
   /// Tests the `name` filters, which are regular expressions, against an object's names.
   func matches(names: [String]) -> Bool {
-    matches("name") { value in
-      guard let regex = try? Regex(value, .perl) else { return false }
-      return names.contains { regex.captures(in: $0) != nil }
-    }
+    values("name").isEmpty
+      || namePatterns.contains { pattern in names.contains { pattern.captures(in: $0) != nil } }
   }
 
   /// Tests a Boolean filter such as `dangling=true` against the object's actual value.

@@ -13,8 +13,7 @@ struct DockerFunctions: TemplateFunctions, Sendable {
     try call.expect(Self.argumentCounts[call.name] ?? 0)
     let text: String = call[0].string ?? ""
     try call.engine.spend(text.utf8.count)
-    /// Reads an integer argument. The clamp bounds the output of `pad`.
-    func number(_ index: Int) -> Int { Int(max(0, min(1_000, call[index].integer ?? 0))) }
+    func number(_ index: Int) -> Int { Int(max(0, call[index].integer ?? 0)) }
     switch call.name {
     case "json": return .string(try call.engine.tree(call[0]).json())
     case "lower": return .string(text.lowercased())
@@ -36,6 +35,8 @@ struct DockerFunctions: TemplateFunctions, Sendable {
     default:
       // `pad TEXT LEFT RIGHT`.
       if text.isEmpty { return .string(text) }
+      try call.engine.spend(number(1))
+      try call.engine.spend(number(2))
       return .string(
         String(repeating: " ", count: number(1)) + text + String(repeating: " ", count: number(2)))
     }

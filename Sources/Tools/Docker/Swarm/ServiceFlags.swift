@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Messages
 import Simulation
 import Tree
 
@@ -116,8 +117,11 @@ extension DockerClient {
   mutating func follow(service id: String, isQuiet: Bool = false) throws(Halt) {
     var lastProgress: String = ""
     var stableSince: Instant? = nil
-    // The real client waits forever for tasks that cannot be scheduled. Stop after two minutes.
-    let deadline = system.now() + .seconds(120)
+    // The real client waits forever for tasks that cannot be scheduled.
+    let limit = Limit(
+      120, "seconds without progress. The service remains: see docker service ps",
+      "秒没有进展。服务仍然存在，请查看 docker service ps")
+    var best: (count: Int, at: Instant) = (0, system.now())
     while true {
       let (swarm, _) = try swarm()
       guard let index = swarm.service(id) else { return }
@@ -130,6 +134,7 @@ extension DockerClient {
       let text = "overall progress: \(current) out of \(count.wanted) tasks"
       if text != lastProgress, !isQuiet { system.print(text) }
       lastProgress = text
+      if current > best.count { best = (current, system.now()) }
       if service.update == .paused {
         throw .failure("service update paused: \(service.updateMessage)")
       }
@@ -144,12 +149,9 @@ extension DockerClient {
         if stableSince != nil { system.print("verify: Detected task failure") }
         stableSince = nil
         let problem = swarm.tasks.last { $0.service == service.id && !$0.problem.isEmpty }?.problem
-        if system.now() >= deadline {
+        if system.now() - (best.at + .seconds(Int64(limit.count))) >= service.spec.updateDelay {
           if let problem { system.print("1/\(count.wanted): \(problem)") }
-          system.print(
-            "Operation continuing in background.\nUse `docker service ps \(service.id)` to check progress."
-          )
-          return
+          throw system.refuse(limit)
         }
       }
       try system.sleep(.seconds(1))

@@ -12,7 +12,8 @@ enum ChartArchive {
     else {
       if GzipFile.isReal(file.content) {
         throw .notSimulated(
-          "a chart archive that is damaged or expands to more than \(GzipFile.limit >> 20) MiB")
+          "a chart archive that is damaged or expands to more than \(GzipFile.limit.count >> 20) MiB"
+        )
       }
       if file.path.hasSuffix(".yaml") || file.path.hasSuffix(".yml") {
         throw .helm("file '\(file.path)' seems to be a YAML file, but expected a gzipped archive")

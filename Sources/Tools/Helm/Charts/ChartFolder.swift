@@ -1,6 +1,7 @@
 import Charts
 import Cluster
 import Files
+import Messages
 import Tree
 
 /// Reads and writes the files of a chart in a folder.
@@ -34,7 +35,7 @@ enum ChartFolder {
     var rules: HelmIgnore? = try? HelmIgnore("")
     while let prefix = pendingFolders.popLast() {
       guard prefix.count(where: { $0 == "/" }) < depthLimit else {
-        throw .helm("error reading \(prefix): too many levels")
+        throw .helm("error reading \(prefix): \(Limit.nesting(depthLimit).text.english)")
       }
       let entries: [(name: String, isFolder: Bool)] = try system.entries(in: root + "/" + prefix)
       if prefix.isEmpty, entries.contains(where: { $0.name == ".helmignore" }) {

@@ -9,10 +9,6 @@ import Tree
 // A simulated program runs again from its start after each API response. `once` caches a step's
 // result across those runs, which saves decoding or encoding a large release each time.
 extension ClusterClient {
-  /// A record larger than this many bytes omits the chart's files, because it is stored
-  /// uncompressed and must fit in a Secret.
-  private static let largestRecord: Int = 700_000
-
   /// The revisions of a release, oldest first.
   mutating func history(of name: String) throws(Halt) -> [HelmRelease] {
     do throws(Halt) {
@@ -104,7 +100,8 @@ extension ClusterClient {
   }
 
   private mutating func write(_ release: HelmRelease, _ verb: RequestVerb) throws(Halt) {
-    let payload: String = try once { _ in Self.encode(release) }
+    let encoded: String? = try once { _ in Self.encode(release) }
+    guard let payload = encoded else { throw session.system.refuse(GzipFile.limit) }
     var labels: Fields = release.customLabels
     labels["name"] = .string(release.name)
     labels["owner"] = "helm"
@@ -122,13 +119,10 @@ extension ClusterClient {
     try requireSuccess(request)
   }
 
-  private static func encode(_ release: HelmRelease) -> String {
-    var tree: Value = release.tree
-    var json: String = HelmOutput.json(tree, order: HelmRelease.keyOrder)
-    if json.utf8.count > largestRecord {
-      for key in ["templates", "files", "schema"] { tree.set("chart", key, to: .null) }
-      json = HelmOutput.json(tree, order: HelmRelease.keyOrder)
-    }
-    return Base64.encoded(Base64.encoded(GzipWriter.stored(Array(json.utf8))).utf8)
+  /// Nil if the record is too large to be read again.
+  private static func encode(_ release: HelmRelease) -> String? {
+    let json: String = HelmOutput.json(release.tree, order: HelmRelease.keyOrder)
+    guard json.utf8.count <= GzipFile.limit.count else { return nil }
+    return Base64.encoded(Base64.encoded(GzipWriter.compressed(Array(json.utf8))).utf8)
   }
 }

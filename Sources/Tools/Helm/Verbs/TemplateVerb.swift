@@ -107,6 +107,9 @@ struct TemplateVerb: HelmVerb {
   private func selected(_ files: [ChartFile], _ patterns: [String]) throws(Halt) -> String {
     var text: String = ""
     for pattern in patterns {
+      guard pattern.unicodeScalars.count <= PathPattern.limit.count else {
+        throw .exceeded(PathPattern.limit, by: "helm")
+      }
       let glob: PathPattern? = PathPattern(filepath: pattern)
       let matches: [ChartFile] = files.filter { file in
         glob?.matches(String(file.path.drop { $0 != "/" }.dropFirst())) == true

@@ -72,7 +72,7 @@ struct MinikubeImages {
         throw Minikube.failure(
           80, "GUEST_IMAGE_LOAD", "Failed to load image: stat \(name): no such file or directory")
       }
-      request = .load(GzipFile.unpacked(text) ?? text)
+      request = .load(try system.gunzip(text) ?? text)
     } else if case .image(let image) = try system.ask(
       docker: .image(FamiliarName.text(name)), on: "")
     {

@@ -90,6 +90,7 @@ struct Attachment {
   private func relay(
     _ pid: Int, _ printed: Int, _ kubectl: inout KubectlSession
   ) throws(Halt) {
+    if stdin { try kubectl.system.readInputToEnd() }
     var readsTerminal =
       stdin && spec?["stdin"]?.bool == true && kubectl.system.context.isInteractive
       && kubectl.input.isEmpty
@@ -111,7 +112,7 @@ struct Attachment {
           piece.text,
           to: piece.stream == .output ? kubectl.system.outputSink : kubectl.system.errorSink)
       }
-      seen += update.pieces.count
+      seen = update.seen
       if update.isOver { return }
       // A prompt means that the process waits for a line. Piped input comes first, then the
       // terminal, and then end of file (nil) if the container has `stdinOnce`.

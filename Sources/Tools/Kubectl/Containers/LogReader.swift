@@ -14,7 +14,9 @@ struct LogReader {
     var remainingBytes = options.limit > 0 ? options.limit : Int.max
     for index in sources.indices {
       let lines = try lines(sources[index], &kubectl)
-      sources[index].shown = lines.count
+      if options.follows {
+        sources[index].seen = kubectl.system.logRange(at: sources[index].place).upperBound
+      }
       for line in filtered(lines, &kubectl) {
         print(line, sources[index], &remainingBytes, &kubectl)
       }
@@ -22,25 +24,34 @@ struct LogReader {
     if options.follows { try follow(sources, &remainingBytes, &kubectl) }
   }
 
-  /// Polls the logs every second for the first minute, and afterward only when the first pod
-  /// changes.
+  /// Polls the logs every second for the first minute. Afterward, a command that only Ctrl-C can end
+  /// waits for the first pod to change, which lets the console stop it.
   private func follow(
     _ sources: [LogSource], _ remainingBytes: inout Int, _ kubectl: inout KubectlSession
   ) throws(Halt) {
     var sources = sources
     var polls = 0
+    var loop: NestedLoop? = kubectl.system.enterNestedLoop()
+    if let saved = loop?.state as? ([LogSource], Int, Int) {
+      (sources, polls, remainingBytes) = saved
+    }
     while !sources.isEmpty {
+      let state: ([LogSource], Int, Int) = (sources, polls, remainingBytes)
+      kubectl.system.save(state, in: &loop)
       if polls < 60 {
         try kubectl.system.sleep(Milliseconds(1000))
-      } else {
+      } else if kubectl.system.holdsPrompt {
         try waitForChange(of: sources[0].pod, &kubectl)
+      } else {
+        try kubectl.system.awaitLog(of: sources.map { ($0.place, $0.seen) })
       }
       polls += 1
       var stillRunning: [LogSource] = []
       for var source in sources {
-        let lines = try lines(source, &kubectl)
-        for line in lines.dropFirst(source.shown) { print(line, source, &remainingBytes, &kubectl) }
-        source.shown = max(source.shown, lines.count)
+        try requireKubelet(of: source, &kubectl)
+        for line in kubectl.system.log(at: source.place, after: &source.seen) {
+          print(line, terminator: "", source, &remainingBytes, &kubectl)
+        }
         if try isRunning(source, &kubectl) { stillRunning.append(source) }
       }
       sources = stillRunning
@@ -67,13 +78,9 @@ struct LogReader {
     return current.status?.has("state", "running") ?? false
   }
 
-  /// Returns a container's whole log from its node, or throws the error that the kubelet would
-  /// return. `explain` records the cause for the `why` command.
-  private func lines(
-    _ source: LogSource, _ kubectl: inout KubectlSession
-  ) throws(Halt) -> [Process.Piece] {
-    let node = source.pod.text("spec", "nodeName")
-    if node.isEmpty { return [] }
+  private func requireKubelet(of source: LogSource, _ kubectl: inout KubectlSession) throws(Halt) {
+    let node: String = source.pod.text("spec", "nodeName")
+    if node.isEmpty { return }
     if let problem = kubectl.system.kubeletProblem(of: node) {
       kubectl.explain(needs: source.pod)
       // The problem reads `dial tcp ADDRESS:PORT: …`.
@@ -82,6 +89,16 @@ struct LogReader {
         "\(source.pod.text("metadata", "namespace"))/\(source.pod.name)/\(source.container)"
       throw .exit(1, "Error from server: Get \"https://\(host)/containerLogs/\(path)\": \(problem)")
     }
+  }
+
+  /// Returns a container's whole log from its node, or throws the error that the kubelet would
+  /// return. `explain` records the cause for the `why` command.
+  private func lines(
+    _ source: LogSource, _ kubectl: inout KubectlSession
+  ) throws(Halt) -> [Process.Piece] {
+    let node = source.pod.text("spec", "nodeName")
+    if node.isEmpty { return [] }
+    try requireKubelet(of: source, &kubectl)
     let status = source.status
     let name = source.container
     let hasEnded = status?.has("lastState", "terminated") ?? false
@@ -149,7 +166,8 @@ struct LogReader {
   }
 
   private func print(
-    _ line: Process.Piece, _ source: LogSource, _ remainingBytes: inout Int,
+    _ line: Process.Piece, terminator: String = "\n", _ source: LogSource,
+    _ remainingBytes: inout Int,
     _ kubectl: inout KubectlSession
   ) {
     guard remainingBytes > 0 else { return }
@@ -161,7 +179,7 @@ struct LogReader {
       text += String(moment.microText.dropLast()) + "000Z "
     }
     text += line.text
-    let bytes = Array((text + "\n").utf8.prefix(remainingBytes))
+    let bytes = Array((text + terminator).utf8.prefix(remainingBytes))
     remainingBytes -= bytes.count
     kubectl.write(String(decoding: bytes, as: UTF8.self))
   }

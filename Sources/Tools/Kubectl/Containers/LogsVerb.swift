@@ -157,8 +157,12 @@ struct LogOptions: Sendable {
 struct LogSource: Sendable {
   let pod: Value
   let container: String
-  /// The number of lines already read, when following.
-  var shown = 0
+  /// The position in the log, when following.
+  var seen: Int = 0
+
+  var place: ProcessContext.Place {
+    .container(node: pod.text("spec", "nodeName"), pod: pod.runtimeUID, name: container)
+  }
 
   var status: Value? {
     ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"].lazy

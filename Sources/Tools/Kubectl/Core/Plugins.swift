@@ -43,8 +43,9 @@ enum Plugins {
     var files: [File] = []
     var missing: [String] = []
     var seen: Set<Substring> = []
-    for entry in (system.session.environment["PATH"] ?? "").split(separator: ":").prefix(64)
+    for entry in (system.session.environment["PATH"] ?? "").split(separator: ":")
     where seen.insert(entry).inserted {
+      try system.spend(20)
       let folder = String(entry)
       var names: [String]? = system.names(in: folder)
       // Only the home folder is backed by the real disk. System folders are simulated.

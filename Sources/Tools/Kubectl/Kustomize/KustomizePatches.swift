@@ -48,9 +48,14 @@ struct KustomizePatches {
         )
       }
       let patchObject = KustomizedObject(patch)
+      var patterns: [String: Regex] = [:]
+      for field in ["group", "version", "kind", "name", "namespace"] {
+        guard let pattern = entry["target"]?.text(field) else { continue }
+        patterns[field] = try kubectl.system.regex("^(?:\(pattern))$", .perl)
+      }
       let matching = objects.indices.filter { index in
         let object = objects[index]
-        return entry["target"].map { matches(object, $0) }
+        return entry["target"].map { matches(object, $0, patterns) }
           ?? (object.kind == patchObject.kind && object.isNamed(patchObject.name))
       }
       if matching.isEmpty, entry["target"] == nil {
@@ -88,15 +93,16 @@ struct KustomizePatches {
   }
 
   /// A target's names are regular expressions that must match in full.
-  private func matches(_ object: KustomizedObject, _ target: Value) -> Bool {
+  private func matches(_ object: KustomizedObject, _ target: Value, _ patterns: [String: Regex])
+    -> Bool
+  {
     let fields = [
       ("group", [object.group]), ("version", [object.version]), ("kind", [object.kind]),
       ("name", [object.name, object.originalName]),
       ("namespace", [object.namespace.isEmpty ? "default" : object.namespace]),
     ]
     for (field, values) in fields where !target.text(field).isEmpty {
-      let pattern = try? Regex("^(?:\(target.text(field)))$", .perl)
-      if !values.contains(where: { pattern?.captures(in: $0) != nil }) { return false }
+      if !values.contains(where: { patterns[field]?.captures(in: $0) != nil }) { return false }
     }
     return [("labelSelector", "labels"), ("annotationSelector", "annotations")].allSatisfy {
       field, part in

@@ -63,7 +63,7 @@ extension ShellInterpreter {
       text = found
       rest.insert(file, at: rest.startIndex)
     } else {
-      text = input.rest
+      text = try input.all(&system)
       isInteractiveShell = input.isTyped && system.context.isInteractive
       if !isInteractiveShell { input = Input("") }
     }
@@ -266,7 +266,7 @@ extension ShellInterpreter {
     }
     let parsed = try system.options(
       options, of: "xargs", flags: "r0tx", values: "InLPd", ignored: "P")
-    let words = xargsWords(parsed, input.rest)
+    let words = xargsWords(parsed, try input.all(&system))
     let command = rest.isEmpty ? ["echo"] : Array(rest)
     if words.isEmpty, parsed.has("r") { return .next }
     var groups: [[String]]
@@ -287,11 +287,8 @@ extension ShellInterpreter {
       }
     } else {
       let lines = try parsed.number("L")
-      let size = try parsed.number("n") ?? lines ?? 5000
-      groups = stride(from: 0, to: words.count, by: max(1, size)).map {
-        command + words[$0..<min(words.count, $0 + max(1, size))]
-      }
-      if groups.isEmpty { groups = [command] }
+      let count: Int = try parsed.number("n") ?? lines ?? .max
+      groups = Self.xargsGroups(command, words, count: max(1, count))
     }
     input = Input("")
     // A checkpoint would skip the remaining groups.
@@ -308,6 +305,24 @@ extension ShellInterpreter {
     }
     system.session.status = exitCode
     return .next
+  }
+
+  /// Command lines with at most `count` of the words each, and GNU xargs's default size of 128 KiB.
+  private static func xargsGroups(_ command: [String], _ words: [String], count: Int) -> [[String]]
+  {
+    let commandSize: Int = command.reduce(0) { $0 + $1.utf8.count + 1 }
+    var groups: [[String]] = [command]
+    var size: Int = commandSize
+    for word in words {
+      let taken: Int = groups[groups.count - 1].count - command.count
+      if taken == count || taken > 0 && size + word.utf8.count + 1 > 128 << 10 {
+        groups.append(command)
+        size = commandSize
+      }
+      groups[groups.count - 1].append(word)
+      size += word.utf8.count + 1
+    }
+    return groups
   }
 
   private func xargsWords(_ options: Arguments, _ text: String) -> [String] {

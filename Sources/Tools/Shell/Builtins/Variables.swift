@@ -174,7 +174,7 @@ extension ShellInterpreter {
       system.printError(prompt, terminator: "")
     }
     let names = options.operands.isEmpty ? ["REPLY"] : options.operands
-    var first = input.line()
+    var first = try input.line(&system)
     if first == nil, input.isTyped, let typed = try system.readLine(prompt: options["p"] ?? "") {
       first = (typed, true)
     }
@@ -185,7 +185,9 @@ extension ShellInterpreter {
     }
     var text = first.text
     if !options.has("r") {
-      while text.hasSuffix("\\"), let more = input.line() { text = text.dropLast() + more.text }
+      while text.hasSuffix("\\"), let more = try input.line(&system) {
+        text = text.dropLast() + more.text
+      }
       text = text.replacing("\\", with: "")
     }
     let separators = Array((system.session.variables["IFS"] ?? " \t\n").unicodeScalars)
@@ -245,13 +247,13 @@ extension ShellInterpreter {
     let parts = digits.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
     let fraction = parts.count > 1 ? parts[1].prefix(9) : ""
     guard !parts.isEmpty, !(parts[0].isEmpty && fraction.isEmpty),
-      (parts[0] + fraction).utf8.allSatisfy({ (48...57).contains($0) }), parts[0].utf8.count < 12
+      (parts[0] + fraction).utf8.allSatisfy({ (48...57).contains($0) })
     else { return nil }
-    var result = (Int64(parts[0]) ?? 0) * unit
+    var result: Int64 = (Int64("0" + parts[0]) ?? .max) *| unit
     var scale: Int64 = 1
     for _ in fraction.utf8 { scale *= 10 }
     result = result +| (Int64(fraction) ?? 0) * unit / scale
-    return result
+    return min(result, 1 << 50)
   }
 
   mutating func trap(_ arguments: [String], _ system: inout System) throws(Halt) {

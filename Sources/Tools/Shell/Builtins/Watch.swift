@@ -29,7 +29,7 @@ extension ShellInterpreter {
         guard let time = Self.milliseconds(word) else {
           throw .exit(1, "watch: failed to parse argument: '\(word)'")
         }
-        interval = max(100, min(time, Self.idleTimeout))
+        interval = max(100, time)
       default: break
       }
     }
@@ -46,7 +46,10 @@ extension ShellInterpreter {
     var idleTime: Int64 = 0
     var elapsed: Int64 = 0
     var frames: Int = 0
-    while idleTime < Self.idleTimeout, elapsed < Self.maximumDuration, frames < Self.maximumFrames {
+    while system.hasDeadline
+      || idleTime < Self.idleTimeout && elapsed < Self.maximumDuration
+        && frames < Self.maximumFrames
+    {
       if last != nil {
         iterationCount = 0
         try system.sleep(Milliseconds(interval))
@@ -66,11 +69,15 @@ extension ShellInterpreter {
       idleTime = 0
       frames += 1
     }
+    if endsAtChange { throw system.refuse(Self.changeLimit, by: "watch") }
     system.stopFollowing(
       saying: idleTime < Self.idleTimeout ? Self.watchLimit : Self.watchUnchanged)
     return .next
   }
 
+  private static let changeLimit = Limit(
+    Int(idleTimeout / 1000), "seconds without a change. To wait longer, run it under timeout",
+    "秒没有变化。如需等待更久，请在 timeout 下运行")
   private static let watchUnchanged = Text(
     "(watch ended because the output did not change for \(idleTimeout / 1000) simulated seconds. The real one runs until you press Ctrl-C.)\n",
     "（输出在 \(idleTimeout / 1000) 秒模拟时间内没有变化，watch 已结束。真实的 watch 会一直运行，按 Ctrl-C 才会停止。）\n")

@@ -79,6 +79,10 @@ struct Input: Sendable {
   private var text: Substring.UTF8View
   /// True when the input comes from the keyboard, if there is one, rather than from a pipe or a file.
   let isTyped: Bool
+  /// The stream of which `text` is only a part, if the input never ends.
+  private var source: EndlessText?
+  /// The size that was last asked of `source`, and the bytes that this gave.
+  private var loaded: (size: Int, count: Int) = (0, 0)
 
   init() {
     text = ""[...].utf8
@@ -90,11 +94,42 @@ struct Input: Sendable {
     isTyped = false
   }
 
+  init(_ source: EndlessText) {
+    self.init("")
+    self.source = source
+  }
+
   var rest: String { String(Substring(text)) }
+
+  /// The unread part of an input that never ends; nil for any other.
+  var endless: EndlessText? {
+    let offset: Int = loaded.count - text.count
+    return source?.map { text, _ in String(decoding: text.utf8.dropFirst(offset), as: UTF8.self) }
+  }
+
+  /// Makes `rest` longer if the input never ends. Throws at the limit.
+  mutating func extend(_ system: inout System) throws(Halt) {
+    guard let source else { return }
+    guard loaded.size < EndlessText.limit.count else {
+      throw system.refuse(EndlessText.limit, by: source.writer)
+    }
+    let size: Int = max(4_096, loaded.size * 4)
+    try system.spend(size / 64)
+    let beginning: String = try source.beginning(size, &system)
+    text = beginning[...].utf8.dropFirst(loaded.count - text.count)
+    loaded = (size, beginning.utf8.count)
+  }
+
+  /// All of the unread input. Throws if it never ends.
+  func all(_ system: inout System) throws(Halt) -> String {
+    if let source { throw system.refuse(EndlessText.limit, by: source.writer) }
+    return rest
+  }
 
   /// Reads a line without its newline; nil at end of input. `isWhole` is false if the newline is
   /// missing.
-  mutating func line() -> (text: String, isWhole: Bool)? {
+  mutating func line(_ system: inout System) throws(Halt) -> (text: String, isWhole: Bool)? {
+    while source != nil, !text.contains(UInt8(ascii: "\n")) { try extend(&system) }
     guard !text.isEmpty else { return nil }
     guard let end = text.firstIndex(of: UInt8(ascii: "\n")) else {
       defer { text = text[text.endIndex...] }

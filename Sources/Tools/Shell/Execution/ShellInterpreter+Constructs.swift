@@ -245,9 +245,10 @@ extension ShellInterpreter {
     let subject = Array(try expandToString(word, &system).unicodeScalars)
     system.session.status = 0
     for (index, (patterns, body)) in cases.enumerated() {
-      for pattern in patterns
-      where Glob(try self.expandToPattern(pattern, &system)).matches(subject) {
-        return try runBranch(index, body, &system)
+      for pattern in patterns {
+        let glob = Glob(try expandToPattern(pattern, &system))
+        if glob.matches(subject[...], &system.effort) { return try runBranch(index, body, &system) }
+        try system.checkEffort()
       }
     }
     return .next

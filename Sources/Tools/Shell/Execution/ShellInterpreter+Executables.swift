@@ -124,8 +124,7 @@ extension ShellInterpreter {
 extension System {
   /// The absolute path of the symbolic link that a command's name refers to, directly or in `PATH`.
   fileprivate mutating func link(named name: String) -> String? {
-    let folders: [Substring] = (session.variables["PATH"] ?? "").split(separator: ":")
-    let paths: [String] = name.contains("/") ? [name] : folders.prefix(64).map { "\($0)/\(name)" }
+    let paths: [String] = name.contains("/") ? [name] : searchFolders().map { "\($0)/\(name)" }
     let first: String? = paths.first { (try? node(at: $0, followsLast: false).get()) != nil }
     guard let first, linkTarget(at: first) != nil else { return nil }
     return absolute(first)

@@ -14,10 +14,22 @@ extension ShellInterpreter {
     "minikube", "ssh",
   ]
 
-  func run(
+  mutating func run(
     _ command: any Command, _ arguments: [String], _ system: inout System
   ) throws(Halt) -> Int32 {
     if Self.clients.contains(command.name) { try system.startClient() }
+    let outerInput: EndlessText? = system.endlessInput
+    defer { system.endlessInput = outerInput }
+    system.endlessInput = nil
+    if input.endless != nil {
+      if input.rest.isEmpty { try input.extend(&system) }
+      if let filter = command as? any IncrementalCommand,
+        let status = try run(filter, arguments, onEndlessInput: &system)
+      {
+        return status
+      }
+      system.endlessInput = input.endless
+    }
     var text: String = input.rest
     if input.isTyped, system.hasOpenInput, system.interactiveShellDepth == 0,
       Self.pureFilters.contains(command.name)
@@ -34,5 +46,49 @@ extension ShellInterpreter {
       system.context.isInteractive = false
     }
     return try command.run(arguments, input: text, &system)
+  }
+
+  /// Runs a filter on as much of an endless input as it needs, or passes the filtered stream on to
+  /// the next stage. Returns nil if the filter does not read standard input, or needs its end.
+  private mutating func run(
+    _ filter: any IncrementalCommand, _ arguments: [String], onEndlessInput system: inout System
+  ) throws(Halt) -> Int32? {
+    while true {
+      var trial: System = system
+      trial.isPreview = true
+      trial.outputSink = .nowhere
+      trial.inputUse = .unread
+      _ = try? filter.run(arguments, input: input.rest, &trial)
+      system.effort = trial.effort
+      try system.checkEffort()
+      switch trial.inputUse {
+      case .unread: return nil
+      case .part: return try filter.run(arguments, input: input.rest, &system)
+      case .more: try input.extend(&system)
+      case .all:
+        guard filter.progress(arguments, input: "") != nil, let endless = input.endless else {
+          return nil
+        }
+        return try system.print(
+          endless: endless.map { text, system throws(Halt) in
+            try filter.output(arguments, input: text, &system)
+          })
+      }
+    }
+  }
+}
+
+extension IncrementalCommand {
+  fileprivate func output(_ arguments: [String], input: String, _ system: inout System)
+    throws(Halt) -> String
+  {
+    system.beginCapture()
+    do throws(Halt) { _ = try run(arguments, input: input, &system) } catch {
+      _ = system.endCapture()
+      throw error
+    }
+    let text: String = system.endCapture()
+    try system.checkEffort()
+    return text
   }
 }

@@ -11,7 +11,7 @@ extension ShellInterpreter {
     let evalFlag: String = Servers.isNode(name) ? "-e" : "-c"
     if InterpreterPrompt.text(of: [name] + arguments) != nil {
       let waits: Bool = input.isTyped && system.hasOpenInput
-      let code: String = waits ? try system.awaitAttachedInput() : input.rest
+      let code: String = try waits ? system.awaitAttachedInput() : input.all(&system)
       return try system.serve([name, evalFlag, code])
     }
     if arguments.starts(with: ["-m", "pip"]) {

@@ -128,10 +128,18 @@ protocol ImageSpecificCommand: Command {
 }
 
 extension System {
+  /// The folders of `PATH`. A long one is charged, so this is empty if the effort is spent.
+  mutating func searchFolders() -> [Substring] {
+    let folders: [Substring] = (session.variables["PATH"] ?? "").split(separator: ":")
+    // The fixed cost of a command covers the first 64.
+    effort.spend(20 * max(0, folders.count - 64))
+    return effort.isSpent ? [] : folders
+  }
+
   /// The file that a command's name refers to: the name itself if it has a slash, else the first match in `PATH`.
   mutating func executable(_ name: String) -> String? {
     if name.utf8.contains(UInt8(ascii: "/")) { return name }
-    for folder in (session.variables["PATH"] ?? "").split(separator: ":").prefix(64) {
+    for folder in searchFolders() {
       let path: String = "\(folder)/\(name)"
       if simulatedFile(path)?.isFile == true { return path }
     }

@@ -21,26 +21,35 @@ extension ShellInterpreter {
     let savedSession = system.session
     let savedInput = input
     var failure: Int32 = 0
+    let refusals: Int = system.refusalCount
     system.depth += 1
     for (index, stage) in stages.enumerated() {
       let isLast = index == stages.count - 1
       if !isLast { system.beginCapture() }
-      try runStage(stage, readers: Array(stages[(index + 1)...]), &system)
+      let endless: EndlessText? = try runStage(
+        stage, readers: Array(stages[(index + 1)...]), &system)
       if !isLast { input = Input(system.endCapture()) }
+      if let endless { input = Input(endless) }
       let status = system.session.status
       if status != 0 { failure = status }
       system.session = savedSession
       system.session.status = savedSession.failsPipes ? failure : status
+      // The later stages would compute a result from incomplete input.
+      if !isLast, system.refusalCount > refusals {
+        system.session.status = 2
+        break
+      }
     }
     system.depth -= 1
     input = savedInput
     return .next
   }
 
-  /// Runs one stage in a subshell. `readers` are the stages after it.
+  /// Runs one stage in a subshell. `readers` are the stages after it. Returns the stage's output if
+  /// that never ends.
   private mutating func runStage(
     _ stage: Statement, readers: [Statement], _ system: inout System
-  ) throws(Halt) {
+  ) throws(Halt) -> EndlessText? {
     let nesting = nestingState(system)
     let loopCount: Int = system.loops.count
     let visible = system.enterSubshell()
@@ -65,6 +74,7 @@ extension ShellInterpreter {
         system.session.status = 141
       }
     }
+    return readers.isEmpty ? nil : system.pipeReaders.last?.endless
   }
 
   private func reader(_ stages: [Statement], of pipe: Sink) -> PipeReader {
@@ -86,6 +96,7 @@ extension ShellInterpreter {
     copy.input = Input(Self.wholeLines(system.capturedSoFar))
     var trial = system
     trial.isPreview = true
+    trial.endlessInput = nil
     trial.outputSink = trial.sinkBelowCapture
     var isDone = false
     for (index, stage) in stages.enumerated() {

@@ -62,10 +62,9 @@ extension ShellInterpreter {
         input = Input("")
         return true
       }
-      if ["/dev/random", "/dev/urandom"].contains(target) {
-        system.note("< " + target, kind: "endless random input")
-        system.printError("\(target): not supported")
-        return false
+      if system.isEndlessDevice(target) {
+        input = Input(system.content(ofDevice: target))
+        return true
       }
       switch try system.find(target) {
       case .text(let text): input = Input(text)

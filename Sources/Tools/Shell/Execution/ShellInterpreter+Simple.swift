@@ -254,7 +254,7 @@ extension ShellInterpreter {
 
   mutating func runFunction(_ name: String, _ system: inout System) throws(Halt) -> Flow {
     guard let function = functions.last(where: { $0.name == name }) else { return .next }
-    guard callDepth < 50 else { throw .exit(2, "\(errorPrefix): too many levels of nesting") }
+    guard callDepth < Self.callLimit.count else { throw system.refuse(Self.callLimit, by: "sh") }
     callDepth += 1
     path.append(.function(name))
     let before = documents

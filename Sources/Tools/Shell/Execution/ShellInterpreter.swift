@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Resources
 import Simulation
 
@@ -51,6 +52,9 @@ struct ShellInterpreter {
     let body: [Statement]
     let documents: [Word]
   }
+
+  /// The most nested functions and scripts.
+  static let callLimit: Limit = .nesting(50)
 
   let shell: Shell
   /// The here-documents of the script or function that is running.
@@ -105,11 +109,12 @@ struct ShellInterpreter {
         try Parser.parse(text, aliases: options.aliases, dialect: options.dialect).program
       }
     } catch {
+      if let limit = error.limit { throw system.refuse(limit, by: "sh") }
       if let feature = error.feature { throw system.unsimulated("bash " + feature, status: 2) }
       system.record(.source(file: "", line: nil, error: message(for: error, system), nil))
       throw .exit(2, message(for: error, system))
     }
-    guard callDepth < 50 else { throw .exit(2, "\(errorPrefix): too many levels of nesting") }
+    guard callDepth < Self.callLimit.count else { throw system.refuse(Self.callLimit, by: "sh") }
     callDepth += 1
     defer { callDepth -= 1 }
     let outerDocuments: [Word] = documents

@@ -1,17 +1,28 @@
 import Cluster
+import Messages
 
 /// Evaluates the expression in `$((…))`, with 64-bit integers and C's operators.
 struct Arithmetic {
   /// An error in an arithmetic expression, with dash's message.
-  struct Failure: Error { let message: String }
+  struct Failure: Error {
+    let message: String
+    var limit: Limit?
+  }
+
+  /// A parenthesis or a variable's expression takes two levels.
+  private static let depthLimit: Limit = .nesting(100)
+  private static let expansionLimit = Limit(
+    10_000, "bytes of expressions in variables", "字节（变量中的表达式）")
 
   private let text: [Unicode.Scalar]
   private var position = 0
   private var depth = 0
   /// Positive within an operand that `&&`, `||` or `?:` does not evaluate.
   private var skipping: Int = 0
-  /// The number of variables whose values were evaluated as expressions.
-  private var expansions: Int = 0
+  /// The variables whose values are being evaluated as expressions.
+  private var expanding: [String] = []
+  /// The total size of the values that were evaluated as expressions.
+  private(set) var expandedBytes: Int = 0
   private let dialect: Dialect
   private let lookUp: (String) -> String?
   /// The assignments that the expression makes, in order.
@@ -47,6 +58,10 @@ struct Arithmetic {
         "arithmetic expression: expecting primary: \"\(String(scalars: text))\"")
   }
 
+  private func exceeded(_ limit: Limit) -> Failure {
+    Failure(message: limit.text.english, limit: limit)
+  }
+
   private mutating func skipBlanks() {
     while position < text.count, [" ", "\t", "\n"].contains(text[position]) { position += 1 }
   }
@@ -70,7 +85,7 @@ struct Arithmetic {
   private mutating func ternary() throws(Failure) -> Int64 {
     depth += 1
     defer { depth -= 1 }
-    guard depth < 100 else { throw missing() }
+    guard depth < Self.depthLimit.count else { throw exceeded(Self.depthLimit) }
     if let (name, symbol) = assignmentStart() {
       let right = try ternary()
       let value = symbol.isEmpty ? right : try apply(symbol, number(of: name), right)
@@ -189,7 +204,7 @@ struct Arithmetic {
   private mutating func unary() throws(Failure) -> Int64 {
     depth += 1
     defer { depth -= 1 }
-    guard depth < 100 else { throw missing() }
+    guard depth < Self.depthLimit.count else { throw exceeded(Self.depthLimit) }
     if consume("!", not: "=") { return try unary() == 0 ? 1 : 0 }
     let start = position
     if let step = step(), let name = name() {
@@ -230,17 +245,22 @@ struct Arithmetic {
     let text = lookUp(name) ?? ""
     if text.isEmpty || skipping > 0 { return 0 }
     if let number = Int64(text) { return number }
-    guard dialect != .dash, text.utf8.count < 200 else {
+    guard dialect != .dash else {
       throw Failure(message: "Illegal number: \(text)")
     }
     // In bash and ash, a value is itself an expression.
-    guard expansions < 20 else { throw Failure(message: "expression recursion level exceeded") }
+    guard !expanding.contains(name) else {
+      throw Failure(message: "expression recursion level exceeded")
+    }
+    expandedBytes += text.utf8.count
+    guard expandedBytes <= Self.expansionLimit.count else { throw exceeded(Self.expansionLimit) }
     var inner = Arithmetic(text, dialect: dialect, lookUp: lookUp)
     inner.depth = depth
-    inner.expansions = expansions + 1
+    inner.expanding = expanding + [name]
+    inner.expandedBytes = expandedBytes
     inner.assignments = assignments
     let value: Int64 = try inner.value()
-    expansions = inner.expansions
+    expandedBytes = inner.expandedBytes
     assignments = inner.assignments
     return value
   }
@@ -289,10 +309,12 @@ extension ShellInterpreter {
     }
     do {
       let result = try expression.value()
+      try system.spend(10 * expression.expandedBytes)
       system.track(comparisons: expression.comparisons, from: [word])
       for (name, value) in expression.assignments { try store(name, String(value), &system) }
       return Int(result)
     } catch let error as Arithmetic.Failure {
+      if let limit = error.limit { throw system.refuse(limit, by: "sh") }
       throw .exit(2, "\(errorPrefix): \(error.message)")
     } catch let error as Halt {
       throw error

@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 
 // Variables and special parameters.
 extension ShellInterpreter {
@@ -102,21 +103,11 @@ extension ShellInterpreter {
     }
   }
 
-  /// Sets a variable or an array element. Throws if all values together exceed the size limit.
+  /// Sets a variable or an array element.
   func store(_ name: String, _ value: String, _ system: inout System) throws(Halt) {
     try requireWritable(name, system)
-    system.session.variables[name] = value
-    guard value.utf8.count > Self.largeValue || name.utf8.last == UInt8(ascii: "]") else { return }
-    try system.spend(system.session.variables.count / 4)
-    let size = system.session.variables.reduce(0) { $0 + $1.value.utf8.count }
-    guard size > Self.largestSession else { return }
-    system.session.variables[name] = nil
-    throw .exit(2, "\(errorPrefix): Out of space")
+    try system.store(variable: name, value)
   }
-
-  /// A value of this size or more triggers a check of the total size of all values.
-  private static let largeValue = 1 << 16
-  private static let largestSession = 4 << 20
 
   /// Runs a command substitution and returns its output without trailing newlines.
   mutating func substitute(
@@ -144,6 +135,7 @@ extension ShellInterpreter {
   mutating func output(of program: Program, _ system: inout System) throws(Halt) -> String {
     let before = system.session
     let beforeDocuments = documents
+    let refusals: Int = system.refusalCount
     if !program.documents.isEmpty { documents = program.documents }
     system.beginCapture()
     let nesting = nestingState(system)
@@ -165,6 +157,24 @@ extension ShellInterpreter {
     system.session = before
     system.session.status = status
     substitutionStatus = status
+    guard system.refusalCount == refusals else { throw .refused }
     return output
+  }
+}
+
+extension System {
+  /// A value of this size or more triggers a check of the total size of all values.
+  private static let largeValue: Int = 1 << 16
+  private static let variableLimit = Limit(mebibytes: 4, "in variables", "（变量总大小）")
+
+  /// Throws if all values together exceed their limit.
+  mutating func store(variable name: String, _ value: String) throws(Halt) {
+    session.variables[name] = value
+    guard value.utf8.count > Self.largeValue || name.utf8.last == UInt8(ascii: "]") else { return }
+    try spend(session.variables.count / 4)
+    let size: Int = session.variables.reduce(0) { $0 + $1.value.utf8.count }
+    guard size > Self.variableLimit.count else { return }
+    session.variables[name] = nil
+    throw refuse(Self.variableLimit, by: "sh")
   }
 }

@@ -11,7 +11,12 @@ extension ShellInterpreter {
   ) throws(Halt) -> [String] {
     var result: [String] = []
     let declares: Bool = ["declare", "export", "local", "readonly"].contains(words.first?.bare)
-    for var word in isBash(system) ? words.flatMap(\.alternatives) : words {
+    var alternatives: [Word] = words
+    if isBash(system) {
+      alternatives = []
+      for word in words { alternatives += try word.alternatives(&system) }
+    }
+    for var word in alternatives {
       // Bash expands the tildes of any argument that looks like an assignment.
       if case .text(let first, false)? = word.parts.first, first.utf8.contains(UInt8(ascii: "=")),
         declares || isBash(system), let assignment = Assignment(word), assignment.isPlain

@@ -1,5 +1,6 @@
 import Cluster
 import Getopt
+import Messages
 import Simulation
 import Tree
 
@@ -21,6 +22,7 @@ struct Date: Command {
       switch DateInput.parse(text, now: seconds, isBusybox: system.imageBase.isBusybox) {
       case .time(let time): seconds = time
       case .invalid: throw .exit(1, "date: invalid date ‘\(text)’")
+      case .tooFar: throw system.refuse(Limit(9_999, "years in a date", "年（日期）"))
       case .unsupported: throw system.unsimulated("date -d '\(text)'")
       }
     }

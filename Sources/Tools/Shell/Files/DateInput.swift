@@ -9,6 +9,8 @@ struct DateInput {
     case invalid
     /// GNU date may accept it.
     case unsupported
+    /// The year is outside 1 to 9999.
+    case tooFar
   }
 
   private var words: ArraySlice<Substring>
@@ -38,10 +40,8 @@ struct DateInput {
   /// - Parameter isBusybox: BusyBox has no relative items.
   static func parse(_ text: String, now: Int64, isBusybox: Bool) -> Outcome {
     if text.hasPrefix("@") {
-      guard let time = Int64(text.dropFirst().prefix { $0 != "." }), time.magnitude < 1 << 38 else {
-        return .invalid
-      }
-      return .time(time)
+      guard let time = Int64(text.dropFirst().prefix { $0 != "." }) else { return .invalid }
+      return time.magnitude < 1 << 38 ? .time(time) : .tooFar
     }
     guard text.utf8.count < 200 else { return .unsupported }
     var input = DateInput(
@@ -168,20 +168,19 @@ struct DateInput {
   }
 
   private func outcome(isEmpty: Bool) -> Outcome {
-    guard hasDate || !hasWeekday, (1...9999).contains(time.year), months.magnitude < 100_000 else {
-      return .unsupported
-    }
+    guard hasDate || !hasWeekday else { return .unsupported }
+    guard (1...9999).contains(time.year), months.magnitude < 100_000 else { return .tooFar }
     guard (1...12).contains(time.month),
       (1...CivilTime.days(inMonth: time.month, of: time.year)).contains(time.day),
       (0..<24).contains(time.hour), (0..<60).contains(time.minute), (0..<60).contains(time.second)
     else { return .invalid }
     let month: Int = time.year * 12 + time.month - 1 + months
-    guard month >= 12 else { return .unsupported }
+    guard month >= 12 else { return .tooFar }
     // Days past the end of a month continue in the next one.
     let start: Int64 = CivilTime(year: month / 12, month: month % 12 + 1, day: 1).unixSeconds
     let clock: Int =
       !hasTime && (hasDate || isEmpty) ? 0 : time.hour * 3600 + time.minute * 60 + time.second
     let result: Int64 = start + Int64((time.day - 1) * 86_400 + clock + seconds)
-    return result.magnitude < 1 << 38 ? .time(result) : .unsupported
+    return result.magnitude < 1 << 38 ? .time(result) : .tooFar
   }
 }

@@ -4,10 +4,8 @@ import Getopt
 import Simulation
 
 /// `dd`: copies blocks of bytes, as in `dd if=/dev/zero of=FILE bs=1M count=10`.
-struct Dd: Command {
+struct Dd: IncrementalCommand {
   let name = "dd"
-  /// The largest file, in bytes, that `dd`, `truncate` and `fallocate` may create.
-  static let largest = 32 << 20
 
   func run(
     _ arguments: [String], input: String, _ system: inout System
@@ -20,7 +18,9 @@ struct Dd: Command {
     if !isEndless {
       let texts = try FilterInput(source.isEmpty ? [] : [source], input: input, of: name, &system)
       guard !texts.hasFailed else { return 1 }
-      let data: [UInt8] = Array(texts.joined.fileBytes.dropFirst(operands.skip).prefix(bytes))
+      let rest: ArraySlice<UInt8> = texts.joined.fileBytes.dropFirst(operands.skip)
+      if operands.length != nil { system.noteEarlyExit(isReached: rest.count > bytes) }
+      let data: [UInt8] = Array(rest.prefix(bytes))
       bytes = data.count
       try put(data, operands, &system)
     } else if operands.target == "/dev/null" {
@@ -32,8 +32,7 @@ struct Dd: Command {
       }
       try system.sleep(Milliseconds(Int64(min(bytes / 2_000_000, 1_000_000_000))))
     } else {
-      guard bytes <= Self.largest else { throw Self.tooLarge(name, &system) }
-      try put(system.read(device: source, count: bytes), operands, &system)
+      try put(Array(system.read(device: source, count: bytes).utf8), operands, &system)
     }
     guard !arguments.contains("status=none") else { return 0 }
     func records(_ size: Int) -> String { "\(bytes / size)+\(bytes % size == 0 ? 0 : 1) records" }
@@ -47,10 +46,14 @@ struct Dd: Command {
     return 0
   }
 
+  func progress(_ arguments: [String], input: String) -> FilterProgress? { nil }
+
   private func put(_ data: [UInt8], _ operands: DdOperands, _ system: inout System) throws(Halt) {
     let target: String = operands.target
     if target == "/dev/null" { return }
-    if operands.seek > max(0, Self.largest - data.count) { throw Self.tooLarge(name, &system) }
+    if operands.seek +| data.count > System.fileLimit.count {
+      throw system.refuse(System.fileLimit)
+    }
     var old: [UInt8] = []
     if !target.isEmpty, operands.seek > 0 || !operands.truncates,
       case .text(let text) = try system.find(target)
@@ -71,7 +74,7 @@ struct Dd: Command {
   }
 
   /// A number with a unit: `10`, `4k`, `1M`, `1G`.
-  static func size(_ text: String) throws(Halt) -> Int {
+  static func size(_ text: String, for program: String = "dd") throws(Halt) -> Int {
     let digits = text.prefix(while: \.isWholeNumber)
     let unit: Int? =
       switch text.dropFirst(digits.count) {
@@ -85,15 +88,10 @@ struct Dd: Command {
       case "GB": 1_000_000_000
       default: nil
       }
-    guard let number = Int(digits), number < 1 << 30, let unit else {
-      throw .exit(1, "dd: invalid number: ‘\(text)’")
+    guard let number = Int(digits), let unit else {
+      throw .exit(1, "\(program): invalid number: ‘\(text)’")
     }
-    return number * unit
-  }
-
-  static func tooLarge(_ name: String, _ system: inout System) -> Halt {
-    system.note("\(name) > 32M", kind: "large files")
-    return .exit(1, "\(name): File too large")
+    return number *| unit
   }
 }
 
@@ -113,8 +111,8 @@ struct Truncate: Command {
         "\(name): you must specify \(letter == "s" ? "either ‘--size’ or ‘--reference’" : "length")"
       )
     }
-    let size = try Dd.size(text)
-    guard size <= Dd.largest else { throw Dd.tooLarge(name, &system) }
+    let size = try Dd.size(text, for: name)
+    guard size <= System.fileLimit.count else { throw system.refuse(System.fileLimit) }
     for file in options.operands {
       var old = ""
       if case .text(let found) = try system.find(file) { old = found }

@@ -79,9 +79,10 @@ struct Mktemp: Command {
     let placeholders = pattern.dropFirst(stem.count).prefix { $0 == "X" }.count
     guard placeholders >= 3 else { throw .exit(1, "mktemp: too few X's in template ‘\(pattern)’") }
     let letters = Array("abcdefghijkmnopqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789")
-    let bytes = system.uniqueBytes(for: name)
+    var bytes: [UInt8] = system.uniqueBytes(for: name)
+    while bytes.count < placeholders { bytes += bytes.reversed() }
     let path =
-      stem + String(bytes.prefix(min(placeholders, 32)).map { letters[Int($0) % letters.count] })
+      stem + String(bytes.prefix(placeholders).map { letters[Int($0) % letters.count] })
       + pattern.dropFirst(stem.count + placeholders)
     let isFolder = options.has("d")
     if let problem = isFolder

@@ -7,17 +7,21 @@ struct FilterInput {
   var all: [(name: String, text: String)] = []
   var hasFailed = false
 
+  /// No input at all.
+  init() {}
+
   init(
     _ names: [String], input: String, of program: String, _ system: inout System
   ) throws(Halt) {
-    if names.isEmpty { all = [("-", input)] }
-    for name in names {
+    for name in names.isEmpty ? ["-"] : names {
       if system.isEndlessDevice(name) {
+        if system.writesToPipe { throw system.refuse(EndlessText.limit, by: name) }
         // /dev/zero never ends, so a program that buffers it grows until the kernel kills it.
         if system.absolute(name) == "/dev/zero" { throw try system.exhaustMemory() }
         throw system.unsimulated("\(program) \(name)", kind: "endless random input")
       }
       if name == "-" || name == "/dev/stdin" {
+        try system.readInputToEnd()
         all.append((name, input))
         continue
       }

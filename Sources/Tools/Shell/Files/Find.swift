@@ -2,6 +2,7 @@ import Cluster
 import Files
 import Getopt
 import Patterns
+import Simulation
 
 /// `find`: searches a tree by name, type, size and age (POSIX.1-2017, find).
 struct Find: Command {
@@ -115,10 +116,10 @@ private struct Search {
       unit = known
       digits.removeLast()
     }
-    guard let number = Int(digits), number < 1 << 30 else {
+    guard let number = UInt(digits).map({ Int(clamping: $0) }) else {
       throw .exit(1, "find: invalid argument `\(value)' to `\(word)'")
     }
-    if word == "-size" { return .size(sign: sign, bytes: number * unit) }
+    if word == "-size" { return .size(sign: sign, bytes: number *| unit) }
     return .age(sign: sign, Int64(number), unitSeconds: word == "-mtime" ? 86_400 : 60)
   }
 
@@ -126,7 +127,7 @@ private struct Search {
   mutating func survey(_ start: String, _ system: inout System) throws(Halt) {
     // `-empty` looks one level further.
     let looksInside: Bool = tests.contains { if case .empty = $0.test { true } else { false } }
-    disk = try system.survey([start], depth: min(depth.upperBound, 100) + (looksInside ? 1 : 0))
+    disk = try system.survey([start], depth: depth.upperBound +| (looksInside ? 1 : 0))
   }
 
   func walk(_ path: String, _ level: Int, _ system: inout System) throws(Halt) {

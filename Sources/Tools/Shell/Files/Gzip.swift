@@ -19,7 +19,8 @@ struct Gzip: Command {
     if !unpacks { system.note("gzip compression") }
     let isPrinted = name == "zcat" || options.has("c")
     guard !options.operands.isEmpty else {
-      try system.print(convert(input, "stdin", unpacks), terminator: "")
+      try system.readInputToEnd()
+      system.print(try convert(input, "stdin", unpacks, &system), terminator: "")
       return 0
     }
     var status: Int32 = 0
@@ -30,7 +31,7 @@ struct Gzip: Command {
         status = 1
         continue
       }
-      let result = try convert(text, source, unpacks)
+      let result = try convert(text, source, unpacks, &system)
       if isPrinted {
         system.print(result, terminator: "")
         continue
@@ -49,12 +50,23 @@ struct Gzip: Command {
     return status
   }
 
-  private func convert(_ text: String, _ path: String, _ unpacks: Bool) throws(Halt) -> String {
+  private func convert(_ text: String, _ path: String, _ unpacks: Bool, _ system: inout System)
+    throws(Halt) -> String
+  {
     if !unpacks { return GzipFile.mark + text }
-    guard let whole = GzipFile.unpacked(text) else {
+    guard let whole = try system.gunzip(text) else {
       throw .exit(1, "\ngzip: \(path): not in gzip format")
     }
     return whole
+  }
+}
+
+extension System {
+  /// The original content of a gzip file; nil if it is not one, or is damaged.
+  package mutating func gunzip(_ text: String) throws(Halt) -> String? {
+    if let content = GzipFile.unpacked(text) { return content }
+    if GzipFile.exceedsLimit(text) { throw refuse(GzipFile.limit) }
+    return nil
   }
 }
 
@@ -102,19 +114,33 @@ struct Split: Command {
         rest = rest.dropFirst(count)
       }
     }
-    guard parts.count <= (options.has("d") ? 100 : 676) else {
-      throw .exit(1, "split: output file suffixes exhausted")
-    }
+    try system.spend(parts.count * 100)
+    let letters = Array(options.has("d") ? "0123456789" : "abcdefghijklmnopqrstuvwxyz")
     for (index, part) in parts.enumerated() {
-      let letters = Array("abcdefghijklmnopqrstuvwxyz")
-      let suffix =
-        options.has("d")
-        ? String(index).leftPadded(to: 2, with: "0")
-        : String([letters[index / 26], letters[index % 26]])
+      let suffix: String = Self.suffix(index, letters)
       if let problem = system.writeFile(prefix + suffix, part) {
         throw .exit(1, "split: \(prefix + suffix): \(problem.text)")
       }
     }
     return 0
+  }
+
+  /// A suffix grows before it would start with the last letter, which keeps the names in order:
+  /// `yz` is followed by `zaaa`.
+  private static func suffix(_ index: Int, _ letters: [Character]) -> String {
+    var rest: Int = index
+    var growth: Int = 0
+    var count: Int = (letters.count - 1) * letters.count
+    while rest >= count {
+      rest -= count
+      count *= letters.count
+      growth += 1
+    }
+    var digits: [Character] = []
+    for _ in 0..<growth + 2 {
+      digits.insert(letters[rest % letters.count], at: 0)
+      rest /= letters.count
+    }
+    return String(repeating: letters[letters.count - 1], count: growth) + String(digits)
   }
 }

@@ -17,7 +17,9 @@ extension NetworkTool {
       let isForm = option == "--data" || isShortOption && option.hasSuffix("d")
       if isForm || option == "--data-binary" || option == "--json", value.hasPrefix("@") {
         var text = input
-        if value != "@-" {
+        if value == "@-" {
+          try system.readInputToEnd()
+        } else {
           guard case .text(let found) = try system.find(String(value.dropFirst())) else {
             throw .exit(26, "curl: option \(option): error encountered when reading a file")
           }

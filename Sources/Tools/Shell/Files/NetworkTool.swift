@@ -21,6 +21,11 @@ struct NetworkTool: Command {
     try requireCapability(&system)
     var arguments = arguments
     var input = input
+    if ["nc", "telnet"].contains(name),
+      !arguments.contains(where: { $0.hasPrefix("-") && $0.contains("z") })
+    {
+      try system.readInputToEnd()
+    }
     // The rules file may be on the workstation, because machines have few files of their own.
     if name == "iptables-restore", let file = arguments.last, !file.hasPrefix("-") {
       input = try Self.text(file, &system)

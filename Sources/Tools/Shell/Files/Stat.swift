@@ -25,7 +25,7 @@ struct Stat: Command {
         status = 1
       case .success(let node):
         if let format = options["c"] {
-          system.print(text(format, path, node, users, groups, &system))
+          system.print(try text(format, path, node, users, groups, &system))
         } else {
           describe(path, node, users, groups, &system)
         }
@@ -46,7 +46,7 @@ struct Stat: Command {
     _ format: String, _ path: String, _ node: FileNode, _ users: AccountNames,
     _ groups: AccountNames,
     _ system: inout System
-  ) -> String {
+  ) throws(Halt) -> String {
     var output = ""
     var letters = format[...]
     while let letter = letters.popFirst() {
@@ -78,7 +78,8 @@ struct Stat: Command {
         system.note("stat %\(directive)")
         result += "?"
       }
-      let count = Int(min(Int(width)?.magnitude ?? 0, 1000))
+      let count = Int(clamping: Int128(width)?.magnitude ?? 0)
+      try system.spend(bytes: count)
       if width.first == "-" {
         output += result.rightPadded(to: count)
       } else {

@@ -2,19 +2,32 @@ import Cluster
 import Simulation
 
 extension System {
-  /// A larger read of /dev/urandom returns zeros, because such files serve only to fill a disk.
-  private static let mostRandomBytes: Int = 1 << 16
-
   mutating func isEndlessDevice(_ path: String) -> Bool {
     ["/dev/zero", "/dev/urandom", "/dev/random"].contains(absolute(path))
   }
 
-  /// The first bytes of an endless device. Random ones are the same in every replay.
-  mutating func read(device path: String, count: Int) -> [UInt8] {
-    guard absolute(path) != "/dev/zero", count <= Self.mostRandomBytes else {
-      return [UInt8](repeating: 0, count: count)
+  /// The content of an endless device. Random bytes are the same in every replay. They are below
+  /// 128, because a file is a `String`, in which any other byte takes more than one.
+  mutating func content(ofDevice path: String) -> EndlessText {
+    if absolute(path) == "/dev/zero" {
+      return EndlessText(from: path) { size, _ in String(repeating: "\0", count: size) }
     }
-    var random = Random(seed: uniqueBytes(for: path).prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
-    return (0..<count).map { _ in UInt8(truncatingIfNeeded: random.next()) }
+    let seed: UInt64 = uniqueBytes(for: path).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
+    return EndlessText(from: path) { size, _ in
+      var random = Random(seed: seed)
+      var words: [UInt64] = []
+      while words.count * 8 < size {
+        words.append((random.next() & 0x7F7F_7F7F_7F7F_7F7F).littleEndian)
+      }
+      return words.withUnsafeBytes {
+        String(decoding: UnsafeRawBufferPointer(rebasing: $0[..<size]), as: UTF8.self)
+      }
+    }
+  }
+
+  /// The first bytes of an endless device.
+  mutating func read(device path: String, count: Int) throws(Halt) -> String {
+    guard count <= Self.fileLimit.count else { throw refuse(Self.fileLimit) }
+    return try content(ofDevice: path).beginning(count, &self)
   }
 }

@@ -41,7 +41,7 @@ struct Tar: Command {
       }
       text = found
     }
-    guard let archive = TarArchive(parsing: GzipFile.unpacked(text) ?? text) else {
+    guard let archive = TarArchive(parsing: try system.gunzip(text) ?? text) else {
       throw .exit(
         2,
         "tar: This does not look like a tar archive\ntar: Exiting with failure status due to previous errors"

@@ -1,10 +1,13 @@
 import Cluster
+import Messages
 import Patterns
 
 /// `test` and `[` (POSIX.1-2017, test), and the `[[` of bash and BusyBox, which also matches
 /// patterns.
 struct Test: Command {
   let name: String
+
+  private static let depthLimit: Limit = .nesting(200)
 
   func run(
     _ arguments: [String], input: String, _ system: inout System
@@ -63,7 +66,8 @@ struct Test: Command {
     _ words: inout ArraySlice<String>, _ depth: inout Int, _ system: inout System
   ) throws(Halt) -> Bool {
     depth += 1
-    guard depth < 200 else { throw .exit(2, "\(name): too many arguments") }
+    defer { depth -= 1 }
+    guard depth <= Self.depthLimit.count else { throw system.refuse(Self.depthLimit) }
     guard let first = words.popFirst() else { throw .exit(2, "\(name): argument expected") }
     if let symbol = words.first, Self.binaries.contains(symbol), words.count > 1 {
       words.removeFirst()
@@ -131,14 +135,19 @@ struct Test: Command {
     switch symbol {
     case "=", "==", "!=":
       let isSame =
-        name == "[[" ? Glob(right).matches(Array(left.unicodeScalars)) : left == right
+        name == "[["
+        ? Glob(right).matches(Array(left.unicodeScalars)[...], &system.effort) : left == right
+      try system.checkEffort()
       return isSame == (symbol != "!=")
     case "=~":
-      do throws(Expression.Failure) {
-        let found = try Regex(right, extended: true).captures(in: left)
-        system.session.set("BASH_REMATCH", to: found ?? [])
-        return found != nil
-      } catch { throw .exit(2, "\(name): \(error.message)") }
+      let regex: Regex
+      do throws(Expression.Failure) { regex = try Regex(right, extended: true) } catch {
+        throw .exit(2, "\(name): \(error.message)")
+      }
+      let found: [String]? = regex.captures(in: left, &system.effort)
+      try system.checkEffort()
+      system.session.set("BASH_REMATCH", to: found ?? [])
+      return found != nil
     case "<": return left.precedes(right)
     case ">": return right.precedes(left)
     case "-nt", "-ot", "-ef": throw system.unsimulated("test " + symbol, status: 2)

@@ -39,11 +39,15 @@ struct Awk: IncrementalCommand {
     if run.readsInput {
       let texts = try FilterInput(files, input: input, of: name, &system)
       if texts.hasFailed { status = 2 }
-      for line in texts.lines where run.exit == nil { run.take(line) }
+      let lines: [String] = texts.lines
+      for line in lines where run.exit == nil { run.take(line) }
+      if parser.hasExit { system.noteEarlyExit(isReached: run.count < lines.count) }
     }
     run.end()
     system.effort = run.effort
     try system.checkEffort()
+    if let limit = run.failure?.limit { throw system.refuse(limit) }
+    if let failure = run.failure { throw .exit(2, "awk: \(failure.message)") }
     system.print(run.output, terminator: "")
     return run.exit ?? status
   }

@@ -1,12 +1,13 @@
 import Cluster
 import Patterns
+import Simulation
 import Tree
 
 /// Executes an awk program: call `begin`, then `take` for each input line, then `end`.
 struct AwkInterpreter {
   enum Value {
     case text(String)
-    case number(AwkNumber)
+    case number(Double)
     /// A value from the input, which compares as a number if it looks like one (a "numeric
     /// string").
     case input(String)
@@ -20,10 +21,12 @@ struct AwkInterpreter {
   private var line = ""
   private var fields: [String] = []
   /// The number of records read, `NR`.
-  private var count: Int64 = 0
+  private(set) var count: Int = 0
   /// By rule index, true while the input is inside the rule's range pattern.
   private var openRanges: [Int: Bool] = [:]
   private(set) var effort: Effort
+  /// The error of a pattern that was computed at run time, which ends the program.
+  private(set) var failure: Expression.Failure?
 
   init(_ rules: [AwkRule], separator: String?, _ effort: Effort) {
     self.effort = effort
@@ -66,6 +69,14 @@ struct AwkInterpreter {
     }
   }
 
+  private mutating func compiled(_ pattern: String) -> Regex? {
+    do throws(Expression.Failure) { return try Regex(pattern, extended: true) } catch {
+      failure = error
+      exit = 2
+      return nil
+    }
+  }
+
   private mutating func split() { fields = parts(of: line, separator: nil) }
 
   private mutating func parts(of text: String, separator: AwkExpression?) -> [String] {
@@ -88,7 +99,7 @@ struct AwkInterpreter {
           String($0)
         }
       }
-      regex = try? Regex(pattern, extended: true)
+      regex = compiled(pattern)
     }
     guard let regex, !text.isEmpty else { return [] }
     let scalars = Array(text.unicodeScalars)
@@ -121,14 +132,18 @@ struct AwkInterpreter {
         output += texts.joined(separator: string(variables["OFS"] ?? .text(" ")))
         output += string(variables["ORS"] ?? .text("\n"))
       case .printf(let items):
-        let texts = items.map { string(value($0)) }
-        output += Printf.text(texts.first ?? "", Array(texts.dropFirst()))
+        let words: [Printf.Argument] = items.map { item in
+          let value: Value = value(item)
+          return Printf.Argument(text: string(value), number: number(value))
+        }
+        output += Printf.text(words.first?.text ?? "", Array(words.dropFirst()), &effort)
       case .expression(let expression): _ = value(expression)
       case .condition(let condition, let first, let second):
         if run(truth(value(condition)) ? first : second) { return true }
       case .next: return true
       case .exit(let status):
-        exit = status.map { Int32(truncatingIfNeeded: number(value($0)).whole & 255) } ?? 0
+        exit =
+          status.map { Int32(truncatingIfNeeded: AwkNumber.integer(number(value($0))) & 255) } ?? 0
       }
       if exit != nil { return true }
     }
@@ -140,13 +155,13 @@ struct AwkInterpreter {
   private func string(_ value: Value) -> String {
     switch value {
     case .text(let text), .input(let text): text
-    case .number(let number): number.text
+    case .number(let number): AwkNumber.text(number)
     }
   }
 
-  private func number(_ value: Value) -> AwkNumber {
+  private func number(_ value: Value) -> Double {
     switch value {
-    case .text(let text), .input(let text): AwkNumber(text)
+    case .text(let text), .input(let text): AwkNumber.read(text).number
     case .number(let number): number
     }
   }
@@ -155,8 +170,8 @@ struct AwkInterpreter {
     switch value {
     case .text(let text): !text.isEmpty
     case .input(let text):
-      AwkNumber.read(text).isWhole ? AwkNumber(text).millionths != 0 : !text.isEmpty
-    case .number(let number): number.millionths != 0
+      AwkNumber.read(text).isWhole ? number(value) != 0 : !text.isEmpty
+    case .number(let number): number != 0
     }
   }
 
@@ -167,9 +182,9 @@ struct AwkInterpreter {
     case .text(let text): return .text(text)
     case .number(let number): return .number(number)
     case .regex(let regex): return flag(regex.match(Array(line.unicodeScalars), &effort) != nil)
-    case .field(let index): return field(number(value(index)).whole)
-    case .variable("NR"), .variable("FNR"): return .number(.whole(count))
-    case .variable("NF"): return .number(.whole(Int64(fields.count)))
+    case .field(let index): return field(AwkNumber.integer(number(value(index))))
+    case .variable("NR"), .variable("FNR"): return .number(Double(count))
+    case .variable("NF"): return .number(Double(fields.count))
     case .variable(let name): return variables[name] ?? .input("")
     case .element(let name, let key):
       let key: String = string(value(key))
@@ -180,7 +195,7 @@ struct AwkInterpreter {
       let parts: [String] = parts(of: text, separator: separator)
       arrays[name] = Dictionary(
         uniqueKeysWithValues: parts.enumerated().map { (String($0 + 1), .input($1)) })
-      return .number(.whole(Int64(parts.count)))
+      return .number(Double(parts.count))
     case .assign(let target, let symbol, let right):
       var result = value(right)
       if symbol != "=" {
@@ -191,11 +206,10 @@ struct AwkInterpreter {
       return result
     case .step(let target, let change):
       let before = number(value(target))
-      assign(target, .number(calculate("+", before, .whole(change))))
+      assign(target, .number(calculate("+", before, change)))
       return .number(before)
     case .not(let inner): return flag(!truth(value(inner)))
-    case .minus(let inner):
-      return .number(AwkNumber(millionths: 0 &- number(value(inner)).millionths))
+    case .minus(let inner): return .number(-number(value(inner)))
     case .choice(let condition, let first, let second):
       return value(truth(value(condition)) ? first : second)
     case .binary(let symbol, let left, let right): return binary(symbol, left, right)
@@ -203,12 +217,12 @@ struct AwkInterpreter {
     }
   }
 
-  private func flag(_ flag: Bool) -> Value { .number(.whole(flag ? 1 : 0)) }
+  private func flag(_ flag: Bool) -> Value { .number(flag ? 1 : 0) }
 
-  private func field(_ index: Int64) -> Value {
+  private func field(_ index: Int) -> Value {
     if index == 0 { return .input(line) }
     guard index > 0, index <= fields.count else { return .input("") }
-    return .input(fields[Int(index) - 1])
+    return .input(fields[index - 1])
   }
 
   private mutating func assign(_ target: AwkExpression, _ value: Value) {
@@ -218,15 +232,18 @@ struct AwkInterpreter {
       let key: String = string(self.value(key))
       arrays[name, default: [:]][key] = value
     case .field(let index):
-      let fieldNumber = number(self.value(index)).whole
+      let fieldNumber: Int = AwkNumber.integer(number(self.value(index)))
       if fieldNumber == 0 {
         line = string(value)
         return split()
       }
-      guard fieldNumber > 0, fieldNumber < 1000 else { return }
+      guard fieldNumber > 0 else { return }
+      let separator: String = string(variables["OFS"] ?? .text(" "))
+      effort.spend(bytes: max(fieldNumber, fields.count) *| (8 + separator.utf8.count))
+      if effort.isSpent { return }
       while fields.count < fieldNumber { fields.append("") }
-      fields[Int(fieldNumber) - 1] = string(value)
-      line = fields.joined(separator: string(variables["OFS"] ?? .text(" ")))
+      fields[fieldNumber - 1] = string(value)
+      line = fields.joined(separator: separator)
     default: break
     }
   }
@@ -246,7 +263,7 @@ struct AwkInterpreter {
       var found = false
       if case .regex(let regex) = right {
         found = regex.match(text, &effort) != nil
-      } else if let regex = try? Regex(string(value(right)), extended: true) {
+      } else if let regex = compiled(string(value(right))) {
         found = regex.match(text, &effort) != nil
       }
       return flag(found == (symbol == "~"))
@@ -278,52 +295,41 @@ struct AwkInterpreter {
     return threeWayComparison(bytesOf: string(left), string(right))
   }
 
-  private func calculate(_ symbol: String, _ left: AwkNumber, _ right: AwkNumber) -> AwkNumber {
-    let first = left.millionths
-    let second = right.millionths
+  private func calculate(_ symbol: String, _ left: Double, _ right: Double) -> Double {
     switch symbol {
-    case "+": return AwkNumber(millionths: first &+ second)
-    case "-": return AwkNumber(millionths: first &- second)
-    case "*":
-      let product = first.multipliedFullWidth(by: second)
-      guard product.high.magnitude < 500_000 else { return AwkNumber(millionths: 0) }
-      return AwkNumber(millionths: Int64(1_000_000).dividingFullWidth(product).quotient)
-    case "/":
-      guard second != 0 else { return AwkNumber(millionths: 0) }
-      let large = first.multipliedFullWidth(by: 1_000_000)
-      guard large.high.magnitude < second.magnitude / 2 else { return AwkNumber(millionths: 0) }
-      return AwkNumber(millionths: second.dividingFullWidth(large).quotient)
-    default: return AwkNumber(millionths: second == 0 || second == -1 ? 0 : first % second)
+    case "+": left + right
+    case "-": left - right
+    case "*": left * right
+    case "/": left / right
+    default: left.truncatingRemainder(dividingBy: right)
     }
   }
 
   private mutating func call(_ name: String, _ arguments: [AwkExpression]) -> Value {
     if name == "length", case .variable(let array)? = arguments.first, let items = arrays[array] {
-      return .number(.whole(Int64(items.count)))
+      return .number(Double(items.count))
     }
     let values = arguments.map { value($0) }
     let text = values.first.map(string) ?? line
     switch name {
-    case "length": return .number(.whole(Int64(text.unicodeScalars.count)))
+    case "length": return .number(Double(text.unicodeScalars.count))
     case "toupper": return .text(text.uppercased())
     case "tolower": return .text(text.lowercased())
-    case "int": return .number(.whole(AwkNumber(text).whole))
+    case "int": return .number(number(values.first ?? .text(line)).rounded(.towardZero))
     case "index":
       let part = values.count > 1 ? Array(string(values[1]).unicodeScalars) : []
       let scalars = Array(text.unicodeScalars)
       effort.spend(scalars.count)
       let offset = scalars.indices.first { scalars[$0...].starts(with: part) }
-      return .number(.whole(Int64((offset ?? -1) + 1)))
+      return .number(Double((offset ?? -1) + 1))
     default:
-      // `substr`. The bounds are clamped so that their sum cannot overflow.
-      let start = values.count > 1 ? number(values[1]).whole : 1
-      let length = values.count > 2 ? number(values[2]).whole : 1 << 40
+      // `substr`.
+      let start: Int = values.count > 1 ? AwkNumber.integer(number(values[1])) : 1
+      let length: Int = values.count > 2 ? AwkNumber.integer(number(values[2])) : .max
       let scalars = Array(text.unicodeScalars)
-      let from = min(Int64(scalars.count) + 1, max(1, start))
-      let to = min(
-        Int64(scalars.count) + 1,
-        max(from, min(1 << 41, max(-1 << 41, start)) + max(0, min(1 << 41, length))))
-      return .text(String(scalars: scalars[Int(from - 1)..<Int(to - 1)]))
+      let from: Int = min(scalars.count + 1, max(1, start))
+      let to: Int = min(scalars.count + 1, max(from, start +| max(0, length)))
+      return .text(String(scalars: scalars[from - 1..<to - 1]))
     }
   }
 }

@@ -1,10 +1,14 @@
 import Cluster
+import Messages
 import Patterns
 
 /// Parses an awk program.
 struct AwkParser {
   /// The unsimulated feature that stopped the parser; nil after success or a real syntax error.
   private(set) var unsupportedFeature: String?
+  private(set) var hasExit: Bool = false
+
+  private static let depthLimit: Limit = .nesting(60)
 
   private enum Token: Hashable {
     case name(String), number(String), text(String), symbol(String), regex(String), newline, end
@@ -74,7 +78,9 @@ struct AwkParser {
     if isDigit(scalar)
       || (scalar == "." && position + 1 < text.count && isDigit(text[position + 1]))
     {
-      return .number(scan(while: { isDigit($0) || $0 == "." }))
+      let start: Int = position
+      position += AwkNumber.length(ofPrefix: text[start...].lazy.map { UInt8(clamping: $0.value) })
+      return .number(String(scalars: text[start..<position]))
     }
     if scalar == "\"" { return .text(Escapes.decode(quoted("\""), octalNeedsZero: false).text) }
     if scalar == "/", expectsValue { return .regex(quoted("/")) }
@@ -181,7 +187,7 @@ struct AwkParser {
   private mutating func statement() throws(Halt) -> AwkStatement {
     depth += 1
     defer { depth -= 1 }
-    guard depth < 60 else { throw failure("too many levels of nesting") }
+    guard depth <= Self.depthLimit.count else { throw .exceeded(Self.depthLimit, by: "awk") }
     for word in ["for", "while", "do", "function", "delete", "getline"] where token == .name(word) {
       throw unsupported(word)
     }
@@ -197,6 +203,7 @@ struct AwkParser {
     }
     if consume(name: "next") { return .next }
     if consume(name: "exit") {
+      hasExit = true
       let isBare =
         token == .symbol("}") || token == .symbol(";") || token == .newline || token == .end
       return .exit(isBare ? nil : try expression())
@@ -240,7 +247,7 @@ struct AwkParser {
   private mutating func expression() throws(Halt) -> AwkExpression {
     depth += 1
     defer { depth -= 1 }
-    guard depth < 60 else { throw failure("too many levels of nesting") }
+    guard depth <= Self.depthLimit.count else { throw .exceeded(Self.depthLimit, by: "awk") }
     let left = try or()
     if token == .symbol("^") { throw unsupported("^") }
     if token == .name("in") { throw unsupported("in") }
@@ -317,12 +324,12 @@ struct AwkParser {
   private mutating func unary() throws(Halt) -> AwkExpression {
     depth += 1
     defer { depth -= 1 }
-    guard depth < 60 else { throw failure("too many levels of nesting") }
+    guard depth <= Self.depthLimit.count else { throw .exceeded(Self.depthLimit, by: "awk") }
     if consume("!") { return .not(try unary()) }
     if consume("-") { return .minus(try unary()) }
     if consume("+") { return try unary() }
-    for (symbol, count) in [("++", Int64(1)), ("--", -1)] where consume(symbol) {
-      return .assign(try value(), "+=", .number(.whole(count)))
+    for (symbol, count) in [("++", 1.0), ("--", -1)] where consume(symbol) {
+      return .assign(try value(), "+=", .number(count))
     }
     let value = try value()
     switch value {
@@ -338,7 +345,7 @@ struct AwkParser {
     let found = token
     advance()
     switch found {
-    case .number(let text): return .number(AwkNumber(text))
+    case .number(let text): return .number(AwkNumber.read(text).number)
     case .text(let text): return .text(text)
     case .regex(let text):
       do throws(Expression.Failure) { return .regex(try Regex(text, extended: true)) } catch {
@@ -347,7 +354,7 @@ struct AwkParser {
     case .symbol("$"):
       depth += 1
       defer { depth -= 1 }
-      guard depth < 60 else { throw failure("too many levels of nesting") }
+      guard depth <= Self.depthLimit.count else { throw .exceeded(Self.depthLimit, by: "awk") }
       return .field(try value())
     case .symbol("("):
       let before = isPrinting

@@ -1,9 +1,10 @@
 import Patterns
+import Tree
 
 /// An expression of awk.
 indirect enum AwkExpression {
   case text(String)
-  case number(AwkNumber)
+  case number(Double)
   case regex(Regex)
   case field(AwkExpression)
   case variable(String)
@@ -11,7 +12,7 @@ indirect enum AwkExpression {
   case split(AwkExpression, into: String, separator: AwkExpression?)
   case assign(AwkExpression, String, AwkExpression)
   /// Postfix `x++` or `x--`, which evaluates to the old value.
-  case step(AwkExpression, by: Int64)
+  case step(AwkExpression, by: Double)
   case not(AwkExpression)
   case minus(AwkExpression)
   case binary(String, AwkExpression, AwkExpression)
@@ -40,62 +41,51 @@ struct AwkRule {
   let body: [AwkStatement]?
 }
 
-/// A fixed-point number with six decimal places, which is enough for what awk prints.
-struct AwkNumber: Hashable, Comparable {
-  var millionths: Int64
-
-  static func whole(_ number: Int64) -> AwkNumber {
-    AwkNumber(millionths: number.multipliedReportingOverflow(by: 1_000_000).partialValue)
-  }
-
-  /// The number at the start of `text`, or 0 if there is none.
-  init(_ text: String) { self = Self.read(text).number }
-  init(millionths: Int64) { self.millionths = millionths }
-
-  /// Parses the number at the start of `text`. `isWhole` is true if nothing follows the number.
-  static func read(_ text: String) -> (number: AwkNumber, isWhole: Bool) {
-    let trimmed = text.withoutBlanks
-    var rest = trimmed.utf8[...]
-    let isNegative = rest.first == UInt8(ascii: "-")
-    if isNegative || rest.first == UInt8(ascii: "+") { rest.removeFirst() }
-    var value: Int64 = 0
-    var digits = 0
-    while let digit = rest.first, (48...57).contains(digit) {
-      value = value &* 10 &+ Int64(digit - 48)
-      digits += 1
-      rest.removeFirst()
-    }
-    value = value &* 1_000_000
-    if rest.first == UInt8(ascii: ".") {
-      rest.removeFirst()
-      var unit: Int64 = 100_000
-      while let digit = rest.first, (48...57).contains(digit) {
-        value = value &+ Int64(digit - 48) &* unit
-        unit /= 10
-        digits += 1
-        rest.removeFirst()
+/// Converts between awk's numbers, which are doubles, and text.
+enum AwkNumber {
+  /// The number of leading bytes that form a decimal number without a sign, such as `1.5e3`.
+  static func length(ofPrefix bytes: some Collection<UInt8>) -> Int {
+    var rest = bytes[...]
+    var length: Int = 0
+    func take(_ characters: String, most: Int = .max) -> Int {
+      var count: Int = 0
+      while count < most, let byte = rest.first, characters.utf8.contains(byte) {
+        rest = rest.dropFirst()
+        count += 1
       }
+      length += count
+      return count
     }
-    let number = AwkNumber(millionths: isNegative ? 0 &- value : value)
-    return (number, digits > 0 && rest.isEmpty)
+    let digits: String = "0123456789"
+    let whole: Int = take(digits)
+    let fraction: Int = take(".", most: 1) == 1 ? take(digits) : 0
+    guard whole + fraction > 0 else { return 0 }
+    let mantissa: Int = length
+    guard take("eE", most: 1) == 1 else { return mantissa }
+    _ = take("+-", most: 1)
+    return take(digits) > 0 ? length : mantissa
   }
 
-  static func < (left: AwkNumber, right: AwkNumber) -> Bool { left.millionths < right.millionths }
-  var whole: Int64 { millionths / 1_000_000 }
+  /// The number at the start of `text`, or 0. `isWhole` is true if nothing follows the number.
+  static func read(_ text: String) -> (number: Double, isWhole: Bool) {
+    let bytes: String.UTF8View = text.withoutBlanks.utf8
+    let sign: Int = bytes.first == UInt8(ascii: "-") || bytes.first == UInt8(ascii: "+") ? 1 : 0
+    let length: Int = length(ofPrefix: bytes.dropFirst(sign))
+    guard length > 0 else { return (0, false) }
+    let number: Double? = Double(String(decoding: bytes.prefix(sign + length), as: UTF8.self))
+    return (number ?? 0, sign + length == bytes.count)
+  }
 
-  var text: String {
-    if millionths % 1_000_000 == 0 { return String(whole) }
-    // Six significant digits, like `%.6g`.
-    let sign = millionths < 0 ? "-" : ""
-    let size = millionths.magnitude
-    let head = String(size / 1_000_000)
-    let digits = size / 1_000_000 == 0 ? 6 : max(0, 6 - head.utf8.count)
-    var text = FixedPoint.text(
-      head + "." + String(size % 1_000_000 + 1_000_000).dropFirst(), digits: digits)
-    if text.contains(".") {
-      while text.hasSuffix("0") { text.removeLast() }
-      if text.hasSuffix(".") { text.removeLast() }
-    }
-    return sign + text
+  /// An integer is written in full, and any other number as by `%.6g` (POSIX.1-2017, awk).
+  static func text(_ number: Double) -> String {
+    if let integer = Int64(exactly: number) { return String(integer) }
+    if let decimal = DecimalText(exactly: number) { return decimal.general(digits: 6) }
+    if number.isNaN { return "nan" }
+    return number < 0 ? "-inf" : "inf"
+  }
+
+  /// Rounds toward zero, and saturates.
+  static func integer(_ number: Double) -> Int {
+    Int(exactly: number.rounded(.towardZero)) ?? (number > 0 ? .max : .min)
   }
 }

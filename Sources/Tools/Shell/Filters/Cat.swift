@@ -13,6 +13,9 @@ struct Cat: IncrementalCommand {
     let options = try system.options(
       arguments, of: name, flags: "nbsAEeTtuv", long: ["number": "n", "number-nonblank": "b"],
       ignored: "seTtv")
+    if system.writesToPipe, arguments.count == 1, system.isEndlessDevice(arguments[0]) {
+      return try system.print(endless: system.content(ofDevice: arguments[0]))
+    }
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
     var text = texts.joined
     if options.has("A") { text = String(decoding: text.utf8.flatMap(Self.visible), as: UTF8.self) }
@@ -42,7 +45,7 @@ struct Cat: IncrementalCommand {
   }
 
   func progress(_ arguments: [String], input: String) -> FilterProgress? {
-    arguments.isEmpty ? .wantsMore : nil
+    arguments.allSatisfy { $0.hasPrefix("-") } ? .wantsMore : nil
   }
 }
 

@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Patterns
 import Tree
 
@@ -15,8 +16,10 @@ struct Expr: Command {
         system.imageBase.isBusybox
           ? "expr: syntax error" : "expr: missing operand\nTry 'expr --help' for more information.")
     }
-    var evaluator = Evaluator(rest: arguments[...])
+    var evaluator = Evaluator(rest: arguments[...], effort: system.effort)
     let value = try evaluator.value(above: 0)
+    system.effort = evaluator.effort
+    try system.checkEffort()
     if let word = evaluator.rest.first {
       throw .exit(
         2,
@@ -29,8 +32,10 @@ struct Expr: Command {
 
   private struct Evaluator {
     var rest: ArraySlice<String>
+    var effort: Effort
     var depth = 0
 
+    private static let depthLimit: Limit = .nesting(100)
     private static let levels: [String: Int] = [
       "|": 1, "&": 2, "=": 3, "==": 3, "!=": 3, "<": 3, "<=": 3, ">": 3, ">=": 3, "+": 4, "-": 4,
       "*": 5, "/": 5, "%": 5, ":": 6,
@@ -49,7 +54,8 @@ struct Expr: Command {
     private mutating func operand() throws(Halt) -> String {
       depth += 1
       defer { depth -= 1 }
-      guard let word = rest.popFirst(), depth < 100 else { throw .exit(2, "expr: syntax error") }
+      guard depth <= Self.depthLimit.count else { throw .exceeded(Self.depthLimit, by: "expr") }
+      guard let word = rest.popFirst() else { throw .exit(2, "expr: syntax error") }
       switch word {
       case "(":
         let inner = try value(above: 0)
@@ -72,7 +78,7 @@ struct Expr: Command {
       }
     }
 
-    private func apply(
+    private mutating func apply(
       _ symbol: String, _ left: String, _ right: String
     ) throws(Halt) -> String {
       func isTrue(_ text: String) -> Bool { !text.isEmpty && Int(text) != 0 }
@@ -124,14 +130,14 @@ struct Expr: Command {
 
     /// Matches `pattern` at the start of `text`. Returns the first group, or the length of the
     /// match if the pattern has no groups.
-    private func match(_ text: String, _ pattern: String) throws(Halt) -> String {
+    private mutating func match(_ text: String, _ pattern: String) throws(Halt) -> String {
       let regex: Regex
       do throws(Expression.Failure) {
         regex = try Regex("^" + pattern, extended: false)
       } catch {
         throw .exit(2, "expr: \(error.message)")
       }
-      let found = regex.captures(in: text)
+      let found = regex.captures(in: text, &effort)
       if regex.groups > 0 { return found.flatMap { $0.count > 1 ? $0[1] : nil } ?? "" }
       return String(found?.first?.unicodeScalars.count ?? 0)
     }

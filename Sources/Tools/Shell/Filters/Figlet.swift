@@ -8,6 +8,7 @@ struct Figlet: Command {
   func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
     let options: Arguments = try system.options(
       arguments, of: name, flags: "cklnoprstxADELNRSWX", values: "dfmwC")
+    if options.operands.isEmpty { try system.readInputToEnd() }
     let lines: [String] = Lines.split(
       options.operands.isEmpty ? input : options.operands.joined(separator: " "))
     system.note("figlet -f " + (options["f"] ?? "standard"), kind: "figlet fonts")

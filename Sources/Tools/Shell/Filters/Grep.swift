@@ -140,6 +140,7 @@ struct Grep: IncrementalCommand {
             ? try Regex(literal: pattern, foldsCase: options.has("i"))
             : try Regex(pattern, syntax, foldsCase: options.has("i")))
       } catch {
+        if let limit = error.limit { throw system.refuse(limit) }
         if error.hasBackReference {
           system.note("\(name) with back-references")
         }
@@ -171,7 +172,14 @@ struct Grep: IncrementalCommand {
         + (options.has("n") ? "\(number + 1)\(separator)" : "")
     }
     let isSilent = options.has("c") || options.has("l") || options.has("q") || options.has("L")
+    var linesRead: Int = 0
+    defer {
+      if options.has("q") || options.has("m") {
+        system.noteEarlyExit(isReached: linesRead < lines.count)
+      }
+    }
     for (number, line) in lines.enumerated() where count < limit || contextLeft > 0 {
+      linesRead += 1
       let scalars = Array(line.unicodeScalars)
       try system.spend(bytes: line.utf8.count)
       let found = search.match(scalars, from: 0, &system.effort)

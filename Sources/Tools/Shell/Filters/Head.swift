@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Getopt
+import Simulation
 
 /// `head`: prints the first lines or bytes of files (GNU coreutils 9.1).
 struct Head: IncrementalCommand {
@@ -21,9 +22,8 @@ struct Head: IncrementalCommand {
     if options.has("c"), count.sign != "-", options.operands.count == 1,
       system.isEndlessDevice(options.operands[0])
     {
-      guard count.number <= Dd.largest else { throw Dd.tooLarge(name, &system) }
-      let bytes: [UInt8] = system.read(device: options.operands[0], count: count.number)
-      system.print(String(fileBytes: bytes), terminator: "")
+      system.print(
+        try system.read(device: options.operands[0], count: count.number), terminator: "")
       return 0
     }
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
@@ -31,18 +31,30 @@ struct Head: IncrementalCommand {
       if texts.all.count > 1 || options.has("v"), !options.has("q") {
         system.print((index > 0 ? "\n" : "") + "==> \(file == "-" ? "standard input" : file) <==")
       }
-      let isDropping = count.sign == "-"
-      if options.has("c") {
-        let bytes = Array(text.utf8)
-        let part = isDropping ? bytes.dropLast(count.number) : bytes.prefix(count.number)
+      let bytes: String.UTF8View = text.utf8
+      guard count.sign == "-" else {
+        let part =
+          options.has("c") ? bytes.prefix(count.number) : Self.lines(count.number, of: bytes)
+        system.noteEarlyExit(isReached: part.endIndex < bytes.endIndex)
         system.print(String(decoding: part, as: UTF8.self), terminator: "")
+        continue
+      }
+      if options.has("c") {
+        system.print(String(decoding: bytes.dropLast(count.number), as: UTF8.self), terminator: "")
       } else {
-        let lines = LineCount.pieces(text)
-        let part = isDropping ? lines.dropLast(count.number) : lines.prefix(count.number)
-        system.print(part.joined(), terminator: "")
+        system.print(LineCount.pieces(text).dropLast(count.number).joined(), terminator: "")
       }
     }
     return texts.status
+  }
+
+  private static func lines(_ count: Int, of bytes: String.UTF8View) -> Substring.UTF8View {
+    var remaining: Int = count
+    return bytes.prefix { byte in
+      if remaining == 0 { return false }
+      if byte == UInt8(ascii: "\n") { remaining -= 1 }
+      return true
+    }
   }
 
   func progress(_ arguments: [String], input: String) -> FilterProgress? {
@@ -68,14 +80,15 @@ struct LineCount {
     switch digits.last {
     case "k", "K": unit = 1024
     case "M": unit = 1 << 20
+    case "G": unit = 1 << 30
     case "b": unit = 512
     default: break
     }
     if unit > 1 { digits.removeLast() }
-    guard let count = Int(digits), count >= 0, count < 1 << 40 else {
+    guard let count = UInt(digits) else {
       throw .exit(1, "\(program): invalid number of \(isBytes ? "bytes" : "lines"): ‘\(text)’")
     }
-    number = count * unit
+    number = Int(clamping: count) *| unit
   }
 
   /// Rewrites the obsolete forms `-5` and `+5` as `-n 5` and `-n +5`.

@@ -1,10 +1,17 @@
 import Cluster
+import Patterns
+import Simulation
+import Tree
 
 /// `printf`. The format is reused until all arguments are consumed.
 struct Printf: Command {
   let name = "printf"
-  /// The limit, in bytes, on the output and on a field's width or precision.
-  private static let largest = 1 << 20
+
+  struct Argument {
+    let text: String
+    /// awk's value for a numeric conversion. Without it, the text is parsed.
+    var number: Double?
+  }
 
   func run(
     _ arguments: [String], input: String, _ system: inout System
@@ -14,12 +21,10 @@ struct Printf: Command {
       guard rest.count > 2, isName(arguments[1]) else {
         throw system.unsimulated("printf -v", status: 2)
       }
-      let output = fill(arguments[2], Array(rest.dropFirst(3)))
+      let output = fill(arguments[2], rest.dropFirst(3).map { Argument(text: $0) }, &system.effort)
+      try system.checkEffort()
       for error in output.errors { system.printError(error) }
-      guard output.text.utf8.count < 1 << 16 else {
-        throw system.unsimulated("printf -v", status: 2)
-      }
-      system.session.variables[arguments[1]] = output.text
+      try system.store(variable: arguments[1], output.text)
       return output.status
     }
     if rest.first == "--" { rest.removeFirst() }
@@ -32,7 +37,8 @@ struct Printf: Command {
     if let conversion = Self.unsimulatedConversion(in: format) {
       throw system.unsimulated("printf " + conversion)
     }
-    let output = fill(format, Array(rest))
+    let output = fill(format, rest.map { Argument(text: $0) }, &system.effort)
+    try system.checkEffort()
     for error in output.errors { system.printError(error) }
     system.print(output.text, terminator: "")
     return output.status
@@ -46,12 +52,12 @@ struct Printf: Command {
   }
 
   /// Formats the arguments, ignoring any errors.
-  static func text(_ format: String, _ words: [String]) -> String {
-    Printf().fill(format, words).text
+  static func text(_ format: String, _ words: [Argument], _ effort: inout Effort) -> String {
+    Printf().fill(format, words, &effort).text
   }
 
   private func fill(
-    _ format: String, _ words: [String]
+    _ format: String, _ words: [Argument], _ effort: inout Effort
   ) -> (text: String, status: Int32, errors: [String]) {
     var words = words[...]
     var result = ""
@@ -59,17 +65,19 @@ struct Printf: Command {
     var errors: [String] = []
     repeat {
       let before = words.count
-      guard fill(format, &words, &result, &status, &errors) else { break }
+      guard fill(format, &words, &result, &status, &errors, &effort) else { break }
       if words.count == before { break }
-    } while !words.isEmpty && result.utf8.count < Self.largest
+    } while !words.isEmpty
     return (result, status, errors)
   }
 
-  /// One pass over the format; false when `\c` ended it.
+  /// One pass over the format; false when `\c` ended it, or the effort is spent.
   private func fill(
-    _ format: String, _ words: inout ArraySlice<String>, _ result: inout String,
-    _ status: inout Int32, _ errors: inout [String]
+    _ format: String, _ words: inout ArraySlice<Argument>, _ result: inout String,
+    _ status: inout Int32, _ errors: inout [String], _ effort: inout Effort
   ) -> Bool {
+    effort.spend(bytes: format.utf8.count)
+    if effort.isSpent { return false }
     var rest = format.unicodeScalars[...]
     var plain = ""
     func flush(_ result: inout String) -> Bool {
@@ -79,7 +87,6 @@ struct Printf: Command {
       return !isCut
     }
     while let scalar = rest.popFirst() {
-      if result.utf8.count > Self.largest { return false }
       if scalar == "\\", let next = rest.popFirst() {
         plain.unicodeScalars.append("\\")
         plain.unicodeScalars.append(next)
@@ -111,16 +118,17 @@ struct Printf: Command {
         result += "%"
         continue
       }
-      let word = words.popFirst()
-      guard let text = convert(letter, word, flags, precision, &status, &errors) else {
+      let argument: Argument? = words.popFirst()
+      let word: String? = argument?.text
+      let size: Int = width ?? 0
+      effort.spend(
+        bytes: abs(size) + (letter == "s" ? 0 : precision ?? 0) + (word?.utf8.count ?? 0))
+      if effort.isSpent { return false }
+      let converted: String? =
+        argument?.number.flatMap { convert(letter, $0, flags, precision) }
+        ?? convert(letter, word, flags, precision, &status, &errors)
+      guard let text = converted else {
         errors.append("printf: %\(letter): invalid conversion specification")
-        status = 1
-        return false
-      }
-      let size = width ?? 0
-      guard max(abs(size), precision ?? 0) <= Self.largest else {
-        errors.append(
-          "printf: \(max(abs(size), precision ?? 0)) characters are more than it makes here")
         status = 1
         return false
       }
@@ -139,11 +147,11 @@ struct Printf: Command {
   }
 
   private func number(
-    _ rest: inout Substring.UnicodeScalarView, _ words: inout ArraySlice<String>
+    _ rest: inout Substring.UnicodeScalarView, _ words: inout ArraySlice<Argument>
   ) -> Int? {
     if rest.first == "*" {
       rest.removeFirst()
-      return Int(words.popFirst() ?? "").map { min(max($0, -1 << 40), 1 << 40) }
+      return Int(words.popFirst()?.text ?? "").map { min(max($0, -1 << 40), 1 << 40) }
     }
     var value: Int?
     while let digit = rest.first, isDigit(digit) {
@@ -169,23 +177,41 @@ struct Printf: Command {
         errors.append("printf: ‘\(word)’: expected a numeric value")
         status = 1
       }
-      let number = value ?? 0
-      var digits: String
-      switch letter {
-      case "x": digits = String(UInt64(bitPattern: number), radix: 16)
-      case "X": digits = String(UInt64(bitPattern: number), radix: 16, uppercase: true)
-      case "o": digits = String(UInt64(bitPattern: number), radix: 8)
-      default: digits = String(number.magnitude)
-      }
-      digits = digits.leftPadded(to: min(Self.largest, precision ?? 0), with: "0")
-      let isSigned = letter == "d" || letter == "i"
-      var sign: String = ""
-      if isSigned, flags.contains("+") { sign = "+" }
-      if isSigned, number < 0 { sign = "-" }
-      return sign + digits
+      return convert(letter, integer: value ?? 0, flags, precision)
     case "f", "F", "e", "g": return FixedPoint.text(word, digits: precision ?? 6)
     default: return nil
     }
+  }
+
+  /// Nil if the conversion is not numeric.
+  private func convert(
+    _ letter: Unicode.Scalar, _ number: Double, _ flags: String, _ precision: Int?
+  ) -> String? {
+    func fixed(_ number: Double, places: Int) -> String {
+      DecimalText(exactly: number)?.fixed(places: places) ?? AwkNumber.text(number)
+    }
+    if letter == "f" || letter == "F" { return fixed(number, places: precision ?? 6) }
+    guard "diuxXo".unicodeScalars.contains(letter) else { return nil }
+    let whole: Double = number.rounded(.towardZero)
+    guard let integer = Int64(exactly: whole) else { return fixed(whole, places: 0) }
+    return convert(letter, integer: integer, flags, precision)
+  }
+
+  private func convert(
+    _ letter: Unicode.Scalar, integer number: Int64, _ flags: String, _ precision: Int?
+  ) -> String {
+    let digits: String =
+      switch letter {
+      case "x": String(UInt64(bitPattern: number), radix: 16)
+      case "X": String(UInt64(bitPattern: number), radix: 16, uppercase: true)
+      case "o": String(UInt64(bitPattern: number), radix: 8)
+      default: String(number.magnitude)
+      }
+    let isSigned = letter == "d" || letter == "i"
+    var sign: String = ""
+    if isSigned, flags.contains("+") { sign = "+" }
+    if isSigned, number < 0 { sign = "-" }
+    return sign + digits.leftPadded(to: precision ?? 0, with: "0")
   }
 
   private func integer(_ word: String) -> Int64? {
@@ -195,28 +221,27 @@ struct Printf: Command {
     var digits = word.withoutBlanks[...]
     let isNegative = digits.hasPrefix("-")
     if isNegative || digits.hasPrefix("+") { digits.removeFirst() }
-    let value: Int64? =
+    let value: Int128? =
       if digits.lowercased().hasPrefix("0x") {
-        Int64(digits.dropFirst(2), radix: 16)
+        Int128(digits.dropFirst(2), radix: 16)
       } else if digits.count > 1, digits.hasPrefix("0") {
-        Int64(digits, radix: 8)
+        Int128(digits, radix: 8)
       } else {
-        Int64(digits)
+        Int128(digits)
       }
-    return value.map { isNegative ? -$0 : $0 }
+    return value.flatMap { Int64(exactly: isNegative ? 0 -| $0 : $0) }
   }
 }
 
 /// Formats decimal numbers as `%f` does, working on their digits instead of binary floating point.
 enum FixedPoint {
   /// Rounds to `digits` decimal places, half away from zero.
-  static func text(_ word: String, digits: Int) -> String {
+  static func text(_ word: String, digits count: Int) -> String {
     let isNegative = word.hasPrefix("-")
     let parts = word.drop { $0 == "-" || $0 == "+" || $0 == " " }.split(
       separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
     let whole = (parts.first ?? "").prefix { $0.isWholeNumber }
     let fraction = parts.count > 1 ? parts[1].prefix { $0.isWholeNumber } : ""
-    let count = min(200, digits)
     var number = Array(("0" + whole + fraction.prefix(count + 1)).utf8)
     let missing = count + 1 - min(fraction.count, count + 1)
     number += [UInt8](repeating: 48, count: missing)

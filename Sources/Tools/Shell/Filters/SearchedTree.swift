@@ -43,6 +43,9 @@ struct SearchedTree {
       let disk: DiskSurvey = try system.survey([root], depth: .max, search: search) {
         matches($0, "/")
       }
+      guard disk.unsearched.allSatisfy({ excludes($0) || system.simulatedFile($0) != nil }) else {
+        throw system.refuse(DiskQuery.searchLimit)
+      }
       let found: [String] = try descendants(of: root, disk, &system)
       files += found
       var pathsToRead: [String] = []
@@ -62,8 +65,8 @@ struct SearchedTree {
   }
 
   func texts(_ files: [String], input: String, _ system: inout System) throws(Halt) -> FilterInput {
-    var texts = try FilterInput([], input: input, of: name, &system)
-    if !files.isEmpty { texts.all = [] }
+    if files.isEmpty { return try FilterInput([], input: input, of: name, &system) }
+    var texts = FilterInput()
     for file in files {
       if let known = diskTexts[system.absolute(file)] {
         if let known { texts.all.append((file, known)) }

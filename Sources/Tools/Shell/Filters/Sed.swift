@@ -44,6 +44,7 @@ struct Sed: IncrementalCommand {
       var run = SedInterpreter(
         commands, files.flatMap { Lines.split($0.text) }, isSilent: isSilent, system.effort)
       if let code = run.run(endsInNewline: text.isEmpty || text.utf8.last == 10) { status = code }
+      if commands.contains(where: \.quits) { system.noteEarlyExit(isReached: run.hasUnreadLines) }
       system.effort = run.effort
       try system.checkEffort()
       guard options.has("i") else {
@@ -71,10 +72,15 @@ struct Sed: IncrementalCommand {
   }
 
   func progress(_ arguments: [String], input: String) -> FilterProgress? {
-    guard let options = parse(arguments).valid, !options.has("i"),
-      !options.options.contains(where: { $0.value.contains("$") || $0.value.contains("N") }),
-      !options.operands.contains(where: { $0.contains("$") || $0.contains("N") })
-    else { return nil }
+    guard let options = parse(arguments).valid, !options.has("i"), !options.has("f") else {
+      return nil
+    }
+    let scripts: [String] = options.has("e") ? options.all("e") : Array(options.operands.prefix(1))
+    var parser = SedParser(
+      scripts.joined(separator: "\n"), extended: options.has("E") || options.has("r"))
+    guard let commands = try? parser.script(), !commands.contains(where: \.needsLastLine) else {
+      return nil
+    }
     return .wantsMore
   }
 }
@@ -118,6 +124,21 @@ struct SedCommand {
   /// A unique number, which is the key for the state of its address range.
   var number = 0
 
+  var quits: Bool {
+    switch action {
+    case .quit, .quitSilently: true
+    default: false
+    }
+  }
+
+  /// True if the command acts differently on the last line.
+  var needsLastLine: Bool {
+    if case .last? = first { return true }
+    if case .last? = second { return true }
+    if case .joinNext = action { return true }
+    return false
+  }
+
   var label: String? { if case .label(let name) = action { name } else { nil } }
 }
 
@@ -148,6 +169,8 @@ struct SedInterpreter {
       if case .line(0)? = command.first { openRanges[command.number] = -1 }
     }
   }
+
+  var hasUnreadLines: Bool { lineIndex + 1 < lines.count }
 
   private enum Flow { case next, restart, delete, quit(Int32), quitSilently(Int32) }
 

@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Patterns
 
 /// Parses a sed script.
@@ -6,6 +7,7 @@ struct SedParser {
   private let text: [Unicode.Scalar]
   private var position = 0
   private let isExtended: Bool
+  private static let depthLimit: Limit = .nesting(50)
   private var count = 0
   private var depth = 0
   private var lastPattern: Regex?
@@ -105,7 +107,7 @@ struct SedParser {
   }
 
   private mutating func block() throws(Halt) -> [SedCommand] {
-    guard depth < 50 else { throw failure("too many levels of nesting") }
+    guard depth < Self.depthLimit.count else { throw .exceeded(Self.depthLimit, by: "sed") }
     depth += 1
     defer { depth -= 1 }
     return try commands()
@@ -205,7 +207,7 @@ struct SedParser {
 
   /// The `]` of the bracket expression that starts here, in which the delimiter is literal.
   private func endOfBracket() -> Int? {
-    var rest: ArraySlice<Unicode.Scalar> = text[position...].dropFirst().prefix(1000)
+    var rest: ArraySlice<Unicode.Scalar> = text[position...].dropFirst()
     if rest.first == "^" { rest.removeFirst() }
     if rest.first == "]" { rest.removeFirst() }
     while let scalar = rest.popFirst(), scalar != "\n" {

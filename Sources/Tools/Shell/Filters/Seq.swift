@@ -24,7 +24,7 @@ struct Seq: Command {
     }
     var numbers: [Int] = []
     for word in words {
-      guard let number = Int(word), number.magnitude < 1 << 40 else {
+      guard let number = Int(word) else {
         if Double(word) != nil { throw system.unsimulated("seq \(word)") }
         throw system.rejection(
           of: word.hasPrefix("-") ? word : nil, by: name,
@@ -42,7 +42,7 @@ struct Seq: Command {
     for number in stride(from: first, through: last, by: step) {
       if number != first { text += separator }
       text += String(number).leftPadded(to: width, with: "0")
-      try system.spend(3)
+      try system.spend(1 + (separator.utf8.count + width) / 8)
     }
     if !text.isEmpty { system.print(text) }
     return 0

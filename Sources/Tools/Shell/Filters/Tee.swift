@@ -9,6 +9,7 @@ struct Tee: Command {
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(arguments, of: name, flags: "ai", long: ["append": "a"])
+    try system.readInputToEnd()
     system.print(input, terminator: "")
     var status: Int32 = 0
     for file in options.operands {

@@ -21,7 +21,7 @@ struct Tr: IncrementalCommand {
       long: ["delete": "d", "squeeze-repeats": "s", "complement": "c"])
     guard let first = options.operands.first else { throw .exit(1, "tr: missing operand") }
     let isComplement = options.has("c") || options.has("C")
-    let from = Self.letters(first)
+    let from: [Unicode.Scalar] = try Self.letters(first, &system)
     let second = options.operands.dropFirst().first
     guard options.has("d") || options.has("s") || second != nil else {
       throw .exit(
@@ -29,10 +29,11 @@ struct Tr: IncrementalCommand {
         "tr: missing operand after ‘\(first)’\nTwo strings must be given when translating.\nTry 'tr --help' for more information."
       )
     }
-    let to = second.map(Self.letters) ?? []
+    let to: [Unicode.Scalar] = try Self.letters(second ?? "", &system)
     var squeezed: [Unicode.Scalar] = []
     if options.has("s") { squeezed = second == nil ? from : to }
     let squeezesComplement = second == nil && isComplement
+    try system.readInputToEnd()
     try system.spend(input.utf8.count / 64 * (8 + from.count + to.count))
     var result = String.UnicodeScalarView()
     for scalar in input.unicodeScalars {
@@ -55,7 +56,9 @@ struct Tr: IncrementalCommand {
   }
 
   /// Expands a set with ranges (`a-z`), classes (`[:upper:]`) and escapes (`\n`).
-  private static func letters(_ text: String) -> [Unicode.Scalar] {
+  private static func letters(_ text: String, _ system: inout System) throws(Halt) -> [Unicode
+    .Scalar]
+  {
     var scalars: [Unicode.Scalar] = []
     let source = Array(Escapes.decode(text, octalNeedsZero: false).text.unicodeScalars)
     var index = 0
@@ -71,6 +74,7 @@ struct Tr: IncrementalCommand {
       } else if index + 2 < source.count, source[index + 1] == "-",
         source[index] <= source[index + 2]
       {
+        try system.spend(bytes: Int(source[index + 2].value - source[index].value) * 4)
         scalars += all(source[index]...source[index + 2])
         index += 3
       } else {
@@ -82,8 +86,7 @@ struct Tr: IncrementalCommand {
   }
 
   private static func all(_ range: ClosedRange<Unicode.Scalar>) -> [Unicode.Scalar] {
-    (range.lowerBound.value...min(range.upperBound.value, range.lowerBound.value + 70_000))
-      .compactMap(Unicode.Scalar.init)
+    (range.lowerBound.value...range.upperBound.value).compactMap(Unicode.Scalar.init)
   }
 
   func progress(_ arguments: [String], input: String) -> FilterProgress? { .wantsMore }

@@ -15,9 +15,10 @@ struct Yes: Command {
       try system.use(memory: 0, cpu: 1000)
       try system.sleep(.seconds(1_000_000_000))
     }
-    // A pipe carries a stage's complete output, so a large number of lines stands in for infinity.
-    let count = max(1, min(10_000, 1_000_000 / (text.utf8.count + 1)))
-    system.print(Lines.join(Array(repeating: text, count: count)), terminator: "")
-    return 141
+    let line: String = text + "\n"
+    return try system.print(
+      endless: EndlessText(from: name) { size, _ in
+        String(repeating: line, count: size / line.utf8.count + 1)
+      })
   }
 }

@@ -36,8 +36,10 @@ struct JQ: Command {
     do throws(JQFailure) { node = try JQParser.parse(filter) } catch {
       throw Self.compileError(error, filter, &system)
     }
-    let texts = try FilterInput(
-      Array(options.operands.dropFirst()), input: input, of: name, &system)
+    let files: [String] = Array(options.operands.dropFirst())
+    let texts: FilterInput =
+      options.isWithoutInput && files.isEmpty
+      ? FilterInput() : try FilterInput(files, input: input, of: name, &system)
     var status: Int32 = texts.hasFailed ? 2 : 0
     var last: Datum?
     var inputs = [(value: Datum.null, location: "<unknown>")]
@@ -59,6 +61,7 @@ struct JQ: Command {
           last = spot.value
         }
       } catch {
+        if case .limit(let limit) = error { throw system.refuse(limit) }
         if case .syntax = error { throw Self.compileError(error, filter, &system) }
         if case .value(let value) = error {
           system.printError(Self.errorMessage(value, location))
@@ -156,6 +159,7 @@ struct JQ: Command {
   private static func compileError(_ failure: JQFailure, _ filter: String, _ system: inout System)
     -> Halt
   {
+    if case .limit(let limit) = failure { return system.refuse(limit) }
     guard case .syntax(let text) = failure else { return .exit(3, "") }
     let word = String(text.prefix { $0 != "/" && $0 != " " })
     if FlagTables.shell["jq"].contains(word) { return system.unsimulated("jq " + word, status: 3) }

@@ -1,5 +1,10 @@
+import Messages
+
 // Arithmetic, comparison and assignment.
 extension JQInterpreter {
+  private static let remainderLimit = Limit(64, "bits in the operands of %", "位（% 的操作数）")
+  private static let indexLimit = Limit(100_000, "elements added by one assignment", "个元素（单次赋值新增）")
+
   func binary(
     _ symbol: String, _ left: JQNode, _ right: JQNode, _ input: LocatedValue, _ emit: Receiver
   ) throws(JQFailure) {
@@ -72,12 +77,15 @@ extension JQInterpreter {
     case ("/", .string(let lhs), .string(let rhs)):
       return .array(lhs.pieces(separatedBy: rhs).map { .string($0) })
     case ("%", .number(let lhs), .number(let rhs)):
-      guard let lhs = lhs.floor.int, let rhs = rhs.floor.int, rhs != 0 else {
+      guard let dividend = lhs.floor.int, let divisor = rhs.floor.int else {
+        throw .limit(remainderLimit)
+      }
+      guard divisor != 0 else {
         throw .message(
           "number (\(lhs.text)) and number (\(rhs.text)) cannot be divided because the divisor is zero"
         )
       }
-      let rest = lhs.remainderReportingOverflow(dividingBy: rhs).partialValue
+      let rest = dividend.remainderReportingOverflow(dividingBy: divisor).partialValue
       return .number(Decimal(Int64(rest)))
     default:
       let verbs = [
@@ -166,8 +174,8 @@ extension JQInterpreter {
     case (.array, .number(let number)), (.null, .number(let number)):
       var items: [Datum] = []
       if case .array(let old) = value { items = old }
-      guard var index = number.floor.int, index < 100_000 else {
-        throw .message("Array index too large")
+      guard var index = number.floor.int, index < items.count + indexLimit.count else {
+        throw .limit(indexLimit)
       }
       if index < 0 { index += items.count }
       guard index >= 0 else { throw .message("Out of bounds negative array index") }

@@ -1,4 +1,5 @@
 import Cluster
+import Messages
 import Patterns
 
 /// The work that a jq run has done so far. It is a class so that all nested filters share it.
@@ -6,7 +7,7 @@ final class JQEffort {
   var sum: Effort
   /// The nesting depth of running filters, which is limited to protect the stack.
   private var depth = 0
-  private static let maximumDepth = 300
+  private static let depthLimit: Limit = .nesting(300)
 
   init(_ sum: Effort) { self.sum = sum }
 
@@ -17,7 +18,7 @@ final class JQEffort {
 
   /// Call when a filter starts, and call `leave` when it ends, even with an error.
   func enter() throws(JQFailure) {
-    guard depth < Self.maximumDepth else { throw .syntax("too many levels of nesting") }
+    guard depth < Self.depthLimit.count else { throw .limit(Self.depthLimit) }
     depth += 1
   }
 
@@ -45,7 +46,7 @@ final class JQEffort {
     let before = budget
     guard value.fits(into: &budget, levels: Self.maximumLevels) else {
       // With budget left, the value is nested deeper than jq's own parser allows.
-      if budget > 0 { throw .message("Exceeds depth limit") }
+      if budget > 0 { throw .limit(.nesting(Self.maximumLevels)) }
       sum.spend(sum.limit)
       throw .spent
     }

@@ -1,8 +1,11 @@
+import Messages
 import Tree
 
 /// Parses a jq filter (the manual of jq 1.6, "Basic filters" to "Assignment"), without `def` and
 /// modules.
 struct JQParser {
+  private static let depthLimit: Limit = .nesting(60)
+
   private enum Token: Equatable {
     case symbol(String)
     case word(String)
@@ -113,7 +116,11 @@ struct JQParser {
     }
     if character.isNumber {
       let start = position
-      while position < text.count, isWord(position) || text[position] == "." { position += 1 }
+      while position < text.count, isWord(position) || text[position] == "." {
+        let isExponent: Bool = "eE".contains(text[position])
+        position +=
+          isExponent && position + 1 < text.count && "+-".contains(text[position + 1]) ? 2 : 1
+      }
       return .number(String(text[start..<position]))
     }
     if isWord(position) { return .word(word()) }
@@ -142,7 +149,7 @@ struct JQParser {
   private mutating func chain() throws(JQFailure) -> JQNode {
     depth += 1
     defer { depth -= 1 }
-    guard depth < 60 else { throw .syntax("too many levels of nesting") }
+    guard depth <= Self.depthLimit.count else { throw .limit(Self.depthLimit) }
     let left = try comma()
     if try take("as") {
       if [.symbol("{"), .symbol("[")].contains(try peek()) { throw .syntax("destructuring") }

@@ -1,3 +1,5 @@
+import Messages
+
 /// A parsed jq filter.
 indirect enum JQNode: Sendable {
   case identity
@@ -49,6 +51,7 @@ enum JQFailure: Error, Sendable {
   case value(Datum)
   /// The run has exhausted its `Effort`, which ends the program.
   case spent
+  case limit(Limit)
 
   static func message(_ text: String) -> JQFailure { .value(.string(text)) }
 }

@@ -28,7 +28,9 @@ struct YQ: Command {
         "Error: write in place flag only applicable when giving an expression and at least one file"
       )
     }
-    let texts = try FilterInput(files, input: options.has("n") ? "" : input, of: name, &system)
+    let texts: FilterInput =
+      options.has("n") && files.isEmpty
+      ? FilterInput() : try FilterInput(files, input: input, of: name, &system)
     if texts.hasFailed { return 1 }
     var documents: [Datum] = []
     for (file, text) in texts.all {
@@ -92,6 +94,7 @@ struct YQ: Command {
       }
       for value in results.joined() { try effort.spend(reading: value) }
     } catch {
+      if case .limit(let limit) = error { throw system.refuse(limit) }
       if case .syntax = error {
         throw system.unsimulated("yq " + shellQuoted(expression), kind: "other yq expressions")
       }

@@ -1,6 +1,7 @@
 import Cluster
 import Getopt
 import Hashing
+import Messages
 import TLS
 import Tree
 
@@ -65,8 +66,9 @@ struct OpenSSL: Command {
 
   private func random(_ words: [String], _ system: inout System) throws(Halt) -> Int32 {
     let options = try OpenSSLOptions(words, of: "rand", flags: "hex base64", values: "out", &system)
-    guard let count = options.operands.first.flatMap({ Int($0) }), (1...65_536).contains(count)
+    guard let count = options.operands.first.flatMap({ Int($0) }), count > 0
     else { throw .exit(1, "rand: Use -help for summary.") }
+    try system.spend(count / 2)
     let seed = system.uniqueBytes(for: "rand")
     var bytes: [UInt8] = []
     while bytes.count < count { bytes += SHA256.bytes(of: seed + bytes.suffix(32)) }
@@ -142,8 +144,10 @@ struct OpenSSLOptions {
       throw .exit(
         1, "\(verb): Can't parse \"\(text)\" as a number\n\(verb): Use -help for summary.")
     }
-    // The number is a count of days. These bounds exceed any real certificate's lifetime.
-    return min(max(number, -3_650_000), 2_900_000)
+    // A certificate's year has four digits.
+    let limit = Limit(2_900_000, "days", "天")
+    guard number.magnitude <= limit.count else { throw .exceeded(limit, by: "openssl") }
+    return number
   }
 
   /// The serial number from `-set_serial`, or else 20 unique bytes.

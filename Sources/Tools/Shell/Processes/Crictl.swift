@@ -173,12 +173,13 @@ struct Crictl: Command {
         "CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE",
       ]
     ]
+    let pattern: Regex? = try system.regex(options["N"] ?? "", .extended)
     for container in listing.containers {
       let state = options["s"] ?? (options.has("a") ? container.state : "running")
       guard state.lowercased() == container.state.lowercased(),
         container.sandbox.id.hasPrefix(options["p"] ?? "")
       else { continue }
-      if let pattern = options["N"], !Self.matches(container.name, pattern) { continue }
+      if pattern?.captures(in: container.name) == nil { continue }
       if options.has("q") {
         system.print(container.id)
         continue
@@ -203,8 +204,9 @@ struct Crictl: Command {
       ignored: "v")
     let now = system.now()
     var rows = [["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"]]
+    let pattern: Regex? = try system.regex(options["n"] ?? "", .extended)
     for sandbox in listing.sandboxes {
-      if let pattern = options["n"], !Self.matches(sandbox.name, pattern) { continue }
+      if pattern?.captures(in: sandbox.name) == nil { continue }
       if options.has("q") {
         system.print(sandbox.id)
         continue
@@ -345,10 +347,5 @@ struct Crictl: Command {
         ],
       ]
     ]
-  }
-
-  /// `--name` takes a regular expression.
-  private static func matches(_ name: String, _ pattern: String) -> Bool {
-    (try? Regex(pattern, extended: true))?.captures(in: name) != nil
   }
 }

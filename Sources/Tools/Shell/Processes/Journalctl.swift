@@ -61,7 +61,7 @@ struct Journalctl: Command {
     let plain = text.drop { $0 == "-" }
     if plain == "today" { return now / 86_400 * 86_400 }
     let digits = plain.prefix { $0.isNumber }
-    guard let count = Int64(digits), count < 1_000_000,
+    guard let count = Int64(digits),
       text.hasPrefix("-") || text.hasSuffix("ago")
     else { return nil }
     let unit: Int64
@@ -72,7 +72,7 @@ struct Journalctl: Command {
     case "d": unit = 86_400
     default: return nil
     }
-    return now - count * unit
+    return now -| count *| unit
   }
 
   static func text(_ line: (at: Instant, text: String), _ host: String) -> String {

@@ -22,7 +22,8 @@ struct Pgrep: Command {
     guard let pattern = options.operands.first else {
       throw .exit(2, "\(name): no matching criteria specified")
     }
-    guard let expression = try? Regex(options.has("x") ? "^(\(pattern))$" : pattern, extended: true)
+    guard
+      let expression = try system.regex(options.has("x") ? "^(\(pattern))$" : pattern, .extended)
     else {
       throw .exit(2, "\(name): regex error: \(pattern)")
     }

@@ -46,13 +46,14 @@ struct Stress: Command {
       }
       system.print(
         "stress: info: [1] dispatching hogs: \(cpu) cpu, 0 io, \(workers) vm, 0 hdd")
-      total = workers * bytes
+      total = workers *| bytes
     } else {
       system.print(
         "Allocating \"\(total)\" memory, in \"4Ki\" chunks, with a 1ms sleep between allocations")
     }
     try system.sleep(Milliseconds(500))
-    try system.use(memory: total, cpu: (cpu + workers) * 1000)
+    // No machine has this much, so a larger demand has the same effect.
+    try system.use(memory: min(total, 1 << 50), cpu: min(cpu +| workers, 10_000) * 1000)
     try system.sleep(.seconds(seconds > 0 ? seconds : Self.forever))
     system.print("stress: info: [1] successful run completed in \(seconds)s")
     return 0
@@ -61,9 +62,9 @@ struct Stress: Command {
   /// A number of seconds that is longer than any session.
   private static let forever: Int64 = 1_000_000_000
 
-  /// Parses a number of workers, clamped to 0...10,000.
+  /// Parses a number of workers.
   private static func count(_ text: String) -> Int64? {
-    Int64(text).map { min(max(0, $0), 10_000) }
+    Int64(text).map { max(0, $0) }
   }
 
   private static func bytes(_ text: String) -> Int64? {
@@ -76,7 +77,7 @@ struct Stress: Command {
       case nil, "B", "b": 1
       default: nil
       }
-    guard let number = Int64(digits), number < 1 << 30, let unit else { return nil }
-    return min(number * unit, 1 << 40)
+    guard !digits.isEmpty, let unit else { return nil }
+    return (Int64(digits) ?? .max) *| unit
   }
 }

@@ -6,6 +6,9 @@ import Simulation
 struct Top: Command {
   let name = "top"
 
+  /// The processes that fit on a screen. Batch mode lists all.
+  private static let screenRows: Int = 20
+
   func run(
     _ arguments: [String], input: String, _ system: inout System
   ) throws(Halt) -> Int32 {
@@ -16,7 +19,7 @@ struct Top: Command {
     {
       throw .exit(1, system.session.variables["TERM"] == nil ? "" : "top: failed tty get")
     }
-    try show(&system)
+    try show(rows: options.has("b") ? .max : Self.screenRows, &system)
     if system.isUnattended, !options.has("n"),
       system.outputSink == .screen(.output) || system.outputSink == .nowhere
     {
@@ -25,7 +28,7 @@ struct Top: Command {
     return 0
   }
 
-  private func show(_ system: inout System) throws(Halt) {
+  private func show(rows: Int, _ system: inout System) throws(Halt) {
     let table = system.processTable()
     let users = try AccountNames.users(&system)
     let (total, used) = system.memory()
@@ -38,7 +41,8 @@ struct Top: Command {
     let sorted = table.sorted { ($0.cpu, $0.memory) > ($1.cpu, $1.memory) }
     let capacity = max(1, system.processors()) * 1000
     if system.imageBase.isBusybox {
-      return showAsBusybox(sorted, users, (total, used), load: (load, capacity, loadText), &system)
+      return showAsBusybox(
+        sorted, rows: rows, users, (total, used), load: (load, capacity, loadText), &system)
     }
     let seconds = String(now.unixSeconds % 60).leftPadded(to: 2, with: "0")
     system.print(
@@ -63,7 +67,7 @@ struct Top: Command {
     )
     system.print("")
     system.print("    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND")
-    for entry in sorted.prefix(20) {
+    for entry in sorted.prefix(rows) {
       let program = entry.name
       let used = (now - entry.startedAt).count *| entry.cpu / 10_000
       let time =
@@ -86,7 +90,8 @@ struct Top: Command {
 
 extension Top {
   private func showAsBusybox(
-    _ table: [ProcessEntry], _ users: AccountNames, _ memory: (total: Int64, used: Int64),
+    _ table: [ProcessEntry], rows: Int, _ users: AccountNames,
+    _ memory: (total: Int64, used: Int64),
     load: (sum: Int64, capacity: Int64, text: String), _ system: inout System
   ) {
     let cache = min(memory.total - memory.used, memory.total / 6)
@@ -101,7 +106,7 @@ extension Top {
       "Load average: \(load.text) \(load.text) \(load.text) \(max(1, table.count { $0.cpu > 0 }))/\(table.count + 180) \(table.map(\.number).max() ?? 1)"
     )
     system.print("  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND")
-    for entry in table.prefix(20) {
+    for entry in table.prefix(rows) {
       let size = entry.memory * 3 / 1024
       let cells = [
         String(entry.number).leftPadded(to: 5), String(entry.parent).leftPadded(to: 5),

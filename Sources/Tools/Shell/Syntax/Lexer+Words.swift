@@ -283,7 +283,7 @@ extension Lexer {
   /// Increments `depth` and enforces its limit. The caller decrements it afterward.
   mutating func increaseDepth() throws(SyntaxError) {
     depth += 1
-    if depth > Self.depthLimit { throw failure("too many levels of nesting") }
+    if depth > Self.depthLimit.count { throw failure(Self.depthLimit) }
   }
 
   /// Parses the commands of `$(…)`, `<(…)` or `>(…)`, starting at the two opening characters.

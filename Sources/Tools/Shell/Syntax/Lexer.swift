@@ -1,3 +1,4 @@
+import Messages
 import Resources
 
 /// Splits shell source into words and operators. A nested parser continues on a copy of the lexer,
@@ -43,7 +44,8 @@ struct Lexer {
 
   var dialect: Dialect = .bash
 
-  static let depthLimit = 60
+  static let depthLimit: Limit = .nesting(60)
+  private static let aliasLimit = Limit(1_000, "alias replacements", "次别名替换")
 
   init(_ text: String) { self.text = Array(text.unicodeScalars) }
 
@@ -54,6 +56,10 @@ struct Lexer {
 
   func failure(_ message: String, incomplete: Bool = false) -> SyntaxError {
     SyntaxError(line: line, message: message, isIncomplete: incomplete)
+  }
+
+  func failure(_ limit: Limit) -> SyntaxError {
+    SyntaxError(line: line, message: limit.text.english, limit: limit)
   }
 
   func unterminatedString(_ mark: Unicode.Scalar) -> SyntaxError {
@@ -139,7 +145,7 @@ struct Lexer {
     let scalars = Array(replacement.unicodeScalars)
     let start = tokenStart
     replacements += 1 + scalars.count / 100
-    guard replacements <= 1000 else { throw failure("too many levels of nesting") }
+    guard replacements <= Self.aliasLimit.count else { throw failure(Self.aliasLimit) }
     let end = start + scalars.count
     let oldEnd = position
     text.replaceSubrange(start..<oldEnd, with: scalars)

@@ -1,3 +1,5 @@
+import Messages
+
 /// A parsed list of commands, with the here-documents that they refer to.
 struct Program: Sendable {
   var items: [Item] = []
@@ -145,6 +147,8 @@ struct SyntaxError: Error {
   var feature: String?
   /// The unexpected token, and the " (expecting …)" suffix that ash prints after it.
   var unexpected: (token: String, expectation: String)?
+  /// Set if the syntax may be valid, but is too large.
+  var limit: Limit?
 }
 
 extension SyntaxError {

@@ -15,8 +15,7 @@
   - minikube addons enable ingress
   - kubectl create deploy web --image=nginx; kubectl expose deploy web --port 80
   - kubectl create ingress web --class nginx --rule 'a.test/*=web:80'
-  - {run: head -c 1025K /dev/zero > big, notes: [contents of big.*last 512 KiB]}
-  - dd if=/dev/zero of=big bs=1K count=1025
+  - head -c 1025K /dev/zero > big
   - {run: "curl -s -m 5 -o /dev/null -w '%{http_code}' -H 'Host: a.test' --data-binary @big $(minikube ip)", out: '^413$'}
 - id: tcpdump-decodes-dns
   source: tcpdump's manual, on name server requests and responses.

@@ -51,7 +51,6 @@ bash/mapfile: mapfile
 bash/options: getopts
 bash/printf-general: printf %g
 bash/pipe-status: $PIPESTATUS
-coreutils/random-password: < /dev/urandom
 awk/group: awk for
 awk/substitute: awk gsub
 curl/url-range: curl http://127.0.0.1:8080/echo?n=[1-2]

@@ -1,4 +1,5 @@
 import Files
+import Messages
 
 /// A request that nginx proxies to a backend.
 package struct NginxForward: Hashable, Sendable {
@@ -62,7 +63,10 @@ extension NginxExchange {
 
   /// Proxies to a server block of the same configuration that listens on a Unix socket.
   private mutating func ask(socket: String, _ url: NginxURL, _ isFixed: Bool) -> Verdict {
-    guard sockets < Self.maximumSockets else { return noConnection("upstream: \"\(socket)\"") }
+    guard sockets < Self.socketLimit.count else {
+      logError("alert", Self.socketLimit.text.english)
+      return noConnection("upstream: \"\(socket)\"")
+    }
     tried.append(socket)
     var inner = NginxExchange(
       backendRequest(url, isFixed), on: NginxConnection(client: "unix:", address: socket),
@@ -85,7 +89,7 @@ extension NginxExchange {
   }
 
   /// The limit on nested proxying through Unix sockets of the same nginx.
-  private static let maximumSockets = 20
+  private static let socketLimit = Limit(20, "Unix sockets in a row", "个连续的 Unix 套接字")
 
   /// Builds the request for the backend.
   private func backendRequest(_ url: NginxURL, _ isFixed: Bool) -> HTTPRequest {

@@ -1,8 +1,12 @@
 import Files
+import Messages
 import Patterns
 
 /// Parses a configuration and its includes, and checks each directive's context and arguments.
 struct NginxParser {
+  /// For blocks and includes together.
+  private static let depthLimit: Limit = .nesting(64)
+
   let files: ProgramFiles
   /// The files that were read, in order.
   private(set) var read: [String] = []
@@ -63,7 +67,9 @@ struct NginxParser {
           throw directive.problem("unexpected \"{\"")
         }
         depth += 1
-        guard depth < 64 else { throw directive.problem("too many nested blocks") }
+        guard depth <= Self.depthLimit.count else {
+          throw directive.problem(Self.depthLimit.text.english)
+        }
         directive.block = try block(&reader, inner, isFile: false)
         depth -= 1
       }
@@ -82,7 +88,9 @@ struct NginxParser {
     }
     let path = Self.path(pattern, from: "/etc/nginx")
     depth += 1
-    guard depth < 64 else { throw directive.problem("too many nested includes") }
+    guard depth <= Self.depthLimit.count else {
+      throw directive.problem(Self.depthLimit.text.english)
+    }
     defer { depth -= 1 }
     guard pattern.contains(where: { "*?[".contains($0) }) else {
       guard let entry = files.entry(at: path) else {

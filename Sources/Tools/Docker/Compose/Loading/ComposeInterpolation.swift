@@ -7,7 +7,7 @@ struct ComposeInterpolation {
   enum Problem: Error {
     case invalid
     case missing(String)
-    case tooLarge
+    case tooLarge(Limit)
   }
 
   /// A variable that the text refers to, for `config --variables`.
@@ -19,8 +19,8 @@ struct ComposeInterpolation {
 
   private typealias Scalars = ArraySlice<Unicode.Scalar>
 
-  private static let maximumDepth: Int = 32
-  private static let maximumBytes: Int = 1 << 20
+  private static let depthLimit: Limit = .nesting(32)
+  private static let sizeLimit = Limit(mebibytes: 1, "in a value", "（单个值）")
 
   var variables: ComposeVariables
   private(set) var references: [Reference] = []
@@ -37,11 +37,11 @@ struct ComposeInterpolation {
   }
 
   private mutating func expand(_ text: Scalars, depth: Int) throws(Problem) -> String {
-    guard depth <= Self.maximumDepth else { throw .tooLarge }
+    guard depth <= Self.depthLimit.count else { throw .tooLarge(Self.depthLimit) }
     var result = ""
     var rest = text
     while let scalar = rest.popFirst() {
-      guard result.utf8.count <= Self.maximumBytes else { throw .tooLarge }
+      guard result.utf8.count <= Self.sizeLimit.count else { throw .tooLarge(Self.sizeLimit) }
       if scalar == "$", rest.first == "{" {
         guard let end = Self.closingBrace(in: rest) else { throw .invalid }
         result += try value(of: rest[rest.startIndex + 1..<end], depth: depth)
@@ -138,7 +138,7 @@ struct ComposeInterpolation {
                 "Export it, or set it in .env or --env-file; env_file is not used for interpolation",
                 "导出它，或在 .env、--env-file 中设置它；env_file 不参与变量插值")))
           throw .failure("error while interpolating \(field): \(problem)")
-        case .tooLarge: throw .spent
+        case .tooLarge(let limit): throw system.refuse(limit)
         case .invalid:
           throw .failure(
             "invalid interpolation format for \(field).\nYou may need to escape any $ with another $.\n\(template)"

@@ -40,7 +40,7 @@ struct ComposeLoader {
   }
 
   /// Bounds chains of `extends` and `include`.
-  private static let maximumDepth: Int = 32
+  private static let depthLimit: Limit = .nesting(32)
 
   /// The base of relative paths.
   private let directory: String
@@ -155,8 +155,7 @@ struct ComposeLoader {
     guard !chain.contains(link) else {
       throw .failure("Circular reference:\n  " + (chain + [link]).joined(separator: "\n  extends "))
     }
-    // Charge the command's work budget. `.spent` ends a command that has exhausted it.
-    guard chain.count < Self.maximumDepth else { throw .spent }
+    guard chain.count < Self.depthLimit.count else { throw system.refuse(Self.depthLimit) }
     try system.spend(1_000)
     var baseServices = services
     var basePath = path
@@ -200,7 +199,7 @@ struct ComposeLoader {
     }
     tree["include"] = nil
     let chain = includers + [path]
-    guard chain.count < Self.maximumDepth else { throw .spent }
+    guard chain.count < Self.depthLimit.count else { throw system.refuse(Self.depthLimit) }
     for entry in entries.asList {
       var files: [File] = []
       for name in (entry["path"] ?? entry).asList.map(\.scalarText) {

@@ -154,7 +154,7 @@ struct DotEnv {
       switch error {
       case .invalid: throw failure("Invalid template: \(goQuoted(text))")
       case .missing(let problem): throw failure(problem)
-      case .tooLarge: throw .spent
+      case .tooLarge(let limit): throw .exceeded(limit, by: path)
       }
     }
   }

@@ -1,3 +1,4 @@
+import Messages
 import Synchronization
 import Tree
 
@@ -8,7 +9,20 @@ import Tree
 /// list omits the items that cannot be read. The decoded result is good only for finding more
 /// problems.
 package final class ProblemLog: Sendable {
+  /// A path or a pattern that can never match. It does not keep a file from being read.
+  package struct PathMistake: Hashable, Sendable {
+    fileprivate let place: LessonProblem
+    fileprivate let text: Text
+
+    package func problem(in language: Language) -> LessonProblem {
+      var problem: LessonProblem = place
+      problem.message += text[language]
+      return problem
+    }
+  }
+
   private struct State {
+    var pathMistakes: [PathMistake] = []
     var problems: [LessonProblem] = []
     var warnings: [LessonProblem] = []
     var known: Set<LessonProblem> = []
@@ -29,6 +43,13 @@ package final class ProblemLog: Sendable {
   }
 
   package var warnings: [LessonProblem] { state.withLock { $0.warnings } }
+
+  package var pathMistakes: [PathMistake] { state.withLock { $0.pathMistakes } }
+
+  package func add(pathMistake text: Text, at entry: Entry) {
+    let mistake = PathMistake(place: entry.problem(""), text: text)
+    state.withLock { if !$0.pathMistakes.contains(mistake) { $0.pathMistakes.append(mistake) } }
+  }
 
   package func warn(_ warning: LessonProblem) {
     state.withLock { if $0.known.insert(warning).inserted { $0.warnings.append(warning) } }

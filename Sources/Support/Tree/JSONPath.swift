@@ -8,7 +8,7 @@ public struct JSONPathError: Error, Hashable, Sendable, CustomStringConvertible 
 /// A template for `kubectl -o jsonpath=`, following client-go's util/jsonpath. It consists of
 /// literal text and actions in braces.
 public struct JSONPath: Hashable, Sendable {
-  indirect enum Node: Hashable, Sendable {
+  package indirect enum Node: Hashable, Sendable {
     case list([Node])
     case text(String)
     case field(String)
@@ -22,15 +22,15 @@ public struct JSONPath: Hashable, Sendable {
   }
 
   /// The slice bounds in brackets: `start:end:step`.
-  struct Bounds: Hashable, Sendable {
+  package struct Bounds: Hashable, Sendable {
     var start: Int?
     var end: Int?
     var step: Int?
     /// True when the end follows from a single index.
-    var isSingle = false
+    package var isSingle = false
   }
 
-  let nodes: [Node]
+  package let nodes: [Node]
 
   public init(parsing template: String) throws(JSONPathError) {
     var parser = JSONPathParser(template)

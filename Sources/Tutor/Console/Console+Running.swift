@@ -345,14 +345,18 @@ extension Console {
   /// - Parameters:
   ///   - readFile: returns a disk file's contents, or nil and an error message.
   ///   - isOverLimit: called every 100 events. If it returns true, the line is left unfinished.
+  ///   - observe: receives each state of the line, before the console responds to it.
   /// - Returns: false if `isOverLimit` stopped the line.
   @discardableResult
   package mutating func finish(
-    readFile: (String) -> (text: String?, problem: String), isOverLimit: ((Console) -> Bool)? = nil
+    readFile: (String) -> (text: String?, problem: String), isOverLimit: ((Console) -> Bool)? = nil,
+    observe: ((Advance) -> Void)? = nil
   ) -> Bool {
     while true {
       if isOverLimit?(self) == true { return false }
-      switch isOverLimit == nil ? advance() : advance(events: 100) {
+      let state: Advance = isOverLimit == nil ? advance() : advance(events: 100)
+      observe?(state)
+      switch state {
       case .running, .longWait, .cutOff: continue
       case .finished: return true
       case .wantsFile(let path):

@@ -30,6 +30,9 @@ extension Console {
     case foreground
   }
 
+  /// The file that holds a script while it runs.
+  package static let scriptPath: String = "/tmp/.step.sh"
+
   /// The machine where the prompt starts.
   package var homePlace: Place { settings.homeHost.map { .host($0) } ?? .workstation }
   package var homeDisk: String { settings.homeHost.map(DiskName.host) ?? DiskName.workstation }
@@ -85,7 +88,7 @@ extension Console {
         settings.homeHost.map(ShellSession.rootLogin) ?? .workstationLogin, at: homePlace)
     }
     // As an argument of `bash -c`, the text would match the script's own `pgrep -f`.
-    let path: String = "/tmp/.step.sh"
+    let path: String = Self.scriptPath
     fresh.files[homeDisk, path] = .node(FileNode(.text(script + "\n")))
     timeline = Timeline(fresh)
     timeline.reduceCheckpoints()

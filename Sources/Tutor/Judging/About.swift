@@ -10,6 +10,8 @@
 // checks that compare trees resolve objects first, so that equivalent manifests, such as ones with
 // a named and a numbered port, get the same verdict.
 //
+// For `kubestep check`, the Paths folder validates an author's field paths against the schemas.
+//
 // Terms:
 // - Scene: the state that is judged, which is a console with its last line. See `Check.Scene`.
 // - Subject: the part of the world that a check examines. See `CheckSubject`.

@@ -29,6 +29,7 @@ package struct Check: Sendable {
 
   package init(_ entry: Entry) throws(LessonProblem) {
     source = entry.value
+    (entry["output"] ?? entry["lines"])?.validateCommand()
     for type in Self.stateTypes {
       guard let key = type.key(in: entry) else { continue }
       body = try type.init(entry, key: key)

@@ -29,6 +29,8 @@ package enum CheckSubject: Sendable {
 
   package var scalarType: ScalarType { if case .quota = self { .quantity } else { .text } }
 
+  var isOutput: Bool { if case .output = self { true } else { false } }
+
   /// One tree for each container, or the subject's only tree; none if it does not exist.
   ///
   /// - Parameter view: turns a stored object into its tree.
@@ -37,7 +39,9 @@ package enum CheckSubject: Sendable {
     view: (any Record) -> Value
   ) -> [Value] {
     let console = scene.console
-    func narrow(_ tree: Value) -> Value { path.map { tree.value(at: $0) ?? .null } ?? tree }
+    func narrow(_ tree: Value) -> Value {
+      path.map { CheckPath($0).value(in: tree) ?? .null } ?? tree
+    }
     switch self {
     case .object(let name):
       guard let record = console.record(name), !record.isBeingDeleted else { return [] }

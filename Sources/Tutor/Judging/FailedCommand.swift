@@ -1,3 +1,4 @@
+import Console
 import Shell
 
 /// A command that failed within a line from a course file, such as a check or a solution.
@@ -13,8 +14,9 @@ package struct FailedCommand {
   private static let networkTools: Set<String> = [
     "curl", "wget", "ping", "nc", "nslookup", "dig", "host", "getent",
   ]
+  private static let closedPipe: Int32 = 141
   /// The exit codes after `timeout`, Ctrl-C and a closed pipe.
-  private static let interruptions: Set<Int32> = [124, 130, 141]
+  private static let interruptions: Set<Int32> = [124, 130, closedPipe]
 
   /// Empty if the line failed as a whole, as with a syntax error or a tutor command.
   package let words: [String]
@@ -54,6 +56,25 @@ package struct FailedCommand {
       found.append(FailedCommand(words: [], exit: line.exit))
     }
     return found.filter { !interruptions.contains($0.exit) && !$0.isNegativeResult(in: line) }
+  }
+
+  /// The failures in a script that it does not anticipate, without negative results.
+  ///
+  /// - Parameter line: the line or the background job that ran all or a part of the script.
+  package static func all(in line: CommandLog.Line, of script: String) -> [FailedCommand] {
+    let written: [Substring] = script.shellNames
+    return line.failures.filter { !$0.isAnticipated && !$0.words.contains(Console.scriptPath) }
+      .map { FailedCommand(words: $0.words, exit: $0.exit) }
+      // These only end a script or a function, whose own failure follows.
+      .filter { !["exit", "return"].contains($0.program) }
+      // An image's own scripts run in the same line.
+      .filter { written.contains($0.program[...]) || $0.isNotFound }
+      .filter { $0.exit != closedPipe && !$0.isLookup && !$0.isNegativeResult(in: line) }
+  }
+
+  /// True for a test of whether a program is installed.
+  private var isLookup: Bool {
+    ["type", "hash"].contains(program) || words.starts(with: ["command", "-v"])
   }
 
   package var program: String { words.first ?? "" }

@@ -1,23 +1,24 @@
 import Tree
 
-extension Value {
-  /// The value at a path such as `.spec.containers[0].image`; dots in names are written `\.`.
-  package func value(at path: String) -> Value? {
-    var here: Value? = self
-    var name = ""
-    var isEscaped = false
-    func descend() {
-      guard !name.isEmpty else { return }
-      var key = name
-      var indexes: [Int] = []
-      while key.last == "]", let open = key.lastIndex(of: "[") {
-        let inside = key[key.index(after: open)..<key.index(before: key.endIndex)]
-        guard let number = Int(inside) else { break }
-        indexes.insert(number, at: 0)
-        key = String(key[..<open])
+/// One step of a path such as `.spec.containers[0].image`.
+package enum PathStep {
+  case field(String)
+  case index(Int)
+
+  /// Splits a path, in which dots in names are written `\.`.
+  package static func all(in path: String) -> [PathStep] {
+    var steps: [PathStep] = []
+    var name: String = ""
+    var isEscaped: Bool = false
+    func endName() {
+      var indexes: [PathStep] = []
+      while name.last == "]", let open = name.lastIndex(of: "[") {
+        guard let number = Int(name[open...].dropFirst().dropLast()) else { break }
+        indexes.insert(.index(number), at: 0)
+        name = String(name[..<open])
       }
-      if !key.isEmpty { here = here?[key] }
-      for index in indexes { here = here?[index] }
+      if !name.isEmpty { steps.append(.field(name)) }
+      steps += indexes
       name = ""
     }
     for character in path {
@@ -27,13 +28,24 @@ extension Value {
       } else if character == "\\" {
         isEscaped = true
       } else if character == "." {
-        descend()
+        endName()
       } else {
         name.append(character)
       }
     }
-    descend()
-    return here
+    endName()
+    return steps
   }
+}
 
+extension Value {
+  /// The value at a path of `PathStep`s.
+  package func value(at path: String) -> Value? {
+    PathStep.all(in: path).reduce(self) { (here: Value?, step: PathStep) -> Value? in
+      switch step {
+      case .field(let name): here?[name]
+      case .index(let number): here?[number]
+      }
+    }
+  }
 }

@@ -10,6 +10,8 @@ from web_client import Web
 
 TOO_FEW = "the text has too few working commands to tell"
 NEEDS = "stops at step 1: needs the "
+UNSURE = "cannot tell, because "
+LACKS = UNSURE + "the setup of the intro needs "
 CLONE = "git clone https://github.com/myschool/labs"
 
 
@@ -20,7 +22,7 @@ def text(*commands):
 @pytest.mark.parametrize(
     ("setup", "steps", "expected"),
     [
-        ("git config --global a b; true", [{"text": text("touch a"), "verify": "ls a"}], "works"),
+        ("git config --global a b; true", [{"text": text("touch a"), "verify": "ls a"}], LACKS + "git config"),
         ("true", [{"text": text("ls", "pwd", "id")}], "works"),
         ("true", [{"text": text("terraform init", "touch a"), "verify": "ls a"}], "works"),
         ("true", [{"text": text("ls")}], TOO_FEW),
@@ -43,6 +45,71 @@ def test_the_verdict_is_the_same_everywhere(setup, steps, expected):
     )
     assert f"Dry run of this scenario: {expected}" in learn()
     assert f"({expected}" in run("lessons", "--lessons", "lab").stdout
+
+
+GOOD = [{"text": text("ls", "pwd", "id")}]
+FAILS = UNSURE + "cat gone exits with 1 in the setup of the intro"
+
+
+def verdict(*options):
+    return run("check", "lab", *options).stdout.splitlines()[-1].split("lab: ", 1)[1]
+
+
+@pytest.mark.parametrize("script", ["background", "foreground"])
+@pytest.mark.parametrize(
+    ("setup", "expected"),
+    [
+        ("cat gone\ntouch ready", FAILS),
+        ("cat gone | sort\ntouch ready", FAILS),
+        ("cat gone && touch a\ntouch ready", FAILS),
+        ("cat gone &\nsleep 1", FAILS),
+        ("bash /root/more.sh", FAILS),
+        ("wget https://example.org/a.yaml\ntouch ready", LACKS + "the internet host example.org"),
+        ("exit 3", UNSURE + "a setup script of the intro exits with 3"),
+        ("sleep 1000", UNSURE + "the setup of the intro does not finish"),
+        ("cat gone || touch gone\nif ls x; then pwd; fi\ngrep x gone\ncommand -v x && pwd\ntrue", "works ("),
+        ("(sleep 3; touch a) &\nfor i in 1 2 3 4 5; do cat a && break; sleep 1; done", "works ("),
+    ],
+)
+def test_a_scenario_works_only_if_its_setup_ran_whole(script, setup, expected):
+    assets = {"assets": [{"file": "more.sh"}], "files": {"assets/more.sh": "head -1 /etc/hosts; cat gone; true"}}
+    scenario(steps=GOOD, **assets, **{script: setup})
+    assert verdict().startswith(expected)
+
+
+def test_a_missing_setup_script_is_named():
+    scenario(steps=GOOD, background="true")
+    Path("lab/0/background").unlink()
+    assert verdict().startswith(UNSURE + "the setup's file 0/background is missing")
+
+
+EDIT = ["kubectl create configmap a", "kubectl edit configmap a", "kubectl get configmap a"]
+EDITOR = UNSURE + "step 1 opens an editor, which a dry run cannot use"
+
+
+@pytest.mark.parametrize(
+    ("step", "expected"),
+    [
+        ({"text": text(*EDIT, "ls")}, EDITOR),
+        ({"text": text(*EDIT), "verify": "kubectl get configmap a -o yaml | grep color"}, EDITOR),
+        ({"text": text(*EDIT), "verify": "kubectl get configmap a"}, "works ("),
+        ({"text": text("vi a.yaml", "kubectl apply -f a.yaml", "ls", "pwd", "id", "ls")}, EDITOR),
+        ({"text": text("sleep 200; touch a", "ls", "pwd")}, UNSURE + "a command in step 1 runs longer"),
+        ({"text": text(*EDIT, "terraform init")}, NEEDS + "command terraform"),
+    ],
+)
+def test_a_limit_of_the_dry_run_is_not_blamed_on_the_scenario(step, expected):
+    scenario(image="kubernetes-kubeadm-1node", steps=[step])
+    assert verdict().startswith(expected)
+
+
+def test_the_reason_is_on_the_first_page_in_both_languages():
+    scenario(steps=GOOD, background="cat gone; true")
+    chinese = "无法判断，因为在介绍页的环境准备中，cat gone 的退出码为 1"
+    assert verdict("--lang", "zh-Hans").startswith(chinese)
+    assert f"Dry run of this scenario: {FAILS}." in learn()
+    assert chinese.replace(" ", "") in learn(options=["--lang", "zh-Hans"]).replace(" ", "")
+    assert json.loads(run("lessons", "--lessons", "lab", "--json").stdout)["lessons"][0]["verdict"]["kind"] == "unknown"
 
 
 def test_a_failing_setup_does_not_fill_the_page():
@@ -82,7 +149,8 @@ def test_learn_uses_the_cached_verdict():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("command", "expected"), [("true", "works up to step 1"), ("kubectl run web --image=nginx", "works (")]
+    ("command", "expected"),
+    [("true", UNSURE + "step 1 takes too much work"), ("kubectl run web --image=nginx", "works (")],
 )
 def test_a_verify_script_that_never_ends_stays_within_the_limit(command, expected):
     step = {"text": text(command), "verify": "until kubectl get pod web; do true; done"}

@@ -87,7 +87,7 @@ def test_assets_and_setup_scripts():
 def test_the_first_page_says_what_is_missing():
     scenario(background="podman ps", steps=[{"background": "terraform init", "text": "[App]({{TRAFFIC_HOST1_80}})"}])
     output = learn()
-    for words in ["stops at the intro: needs the command podman", "links to the machine's ports"]:
+    for words in ["the setup of the intro needs the command podman", "links to the machine's ports"]:
         assert words in output
     assert "未模拟" in learn(options=["--lang", "zh-Hans"])
 
@@ -219,7 +219,7 @@ def test_check_warns_about_a_questions_markdown():
 
 def test_check_stops_within_a_command_that_does_too_much():
     scenario(steps=[{"text": "`while :; do seq 20000 | sort >/dev/null; sleep 1; done`{{exec}}"}])
-    assert "works up to step 1" in run("check", "lab").stdout
+    assert "cannot tell, because step 1 takes too much work" in run("check", "lab").stdout
 
 
 UNSIMULATED = """bad=$(echo a 0/1 | awk '{if (gsub("0", "")) print $1}'); [ -z "$bad" ]"""

@@ -361,7 +361,7 @@ descriptions:
     name: >-
       The object's name, with `*` as a wildcard. For Docker, it names the container, the image or the layer's instruction. For endpoints and
       rules, it names the Service.
-    path: The path of a field that changes.
+    path: The path of a field that changes, without filters or wildcards.
     becomes: The new value of the field at `path`, or `-` if the field is removed.
     note: Part of the component's English description of the event.
   questionStep:
@@ -538,7 +538,7 @@ descriptions:
     matches: >-
       A pattern that the subject must match. It lists only what you require, so the subject can have further fields and list elements.
     unchanged: "`true` if the subject must be as it was at the start of the task. The check fails if the subject did not exist then."
-    path: A JSONPath that selects part of the subject.
+    path: A JSONPath that selects part of the subject. With a filter, a wildcard, a slice or `..`, it selects a list.
     except: With `unchanged`, the field paths to skip. With `routes`, the URL path prefixes to skip.
     namespace: "With `count`, `objects`, `gone`, `ingress` or `egress`, the namespace to look in, or `*` for all. Default: `default`."
     selector: With `count`, `objects` or `gone`, a label selector for the objects.
@@ -882,5 +882,5 @@ descriptions:
       `percent`.
     decisions.comment: A comment that the student sees, up to 1,000 characters.
     decisions.basis: >-
-      Identifies the student's work and deadline as the teacher's page showed them when you decided. If either changes, or you reopen the
+      Identifies the student's work and deadline when you decided. `grade` and the teacher's page write it. If either changes, or you reopen the
       assignment, the grade is held with the flag `outdated-decision`. A new attempt that earns no more points does not count as a change.

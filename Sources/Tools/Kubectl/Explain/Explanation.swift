@@ -18,9 +18,9 @@ struct Explanation {
     isBuiltIn = Catalog.index(type.resource.groupResource) != nil
     self.language = language
     self.isRecursive = isRecursive
-    root = Self.withCommonFields(
-      type.resource.group == GatewayFields.group
-        ? GatewayFields.described(type.structure) : type.structure)
+    root =
+      (type.resource.group == GatewayFields.group
+      ? GatewayFields.described(type.structure) : type.structure).withCommonFields
   }
 
   /// Copies `other` for the same kind in another served version or group.
@@ -30,26 +30,7 @@ struct Explanation {
     isBuiltIn = other.isBuiltIn
     language = other.language
     isRecursive = other.isRecursive
-    root = Self.withCommonFields(structure)
-  }
-
-  /// Adds `apiVersion`, `kind` and `metadata` to a kind's fields.
-  private static func withCommonFields(_ structure: Structure) -> Structure {
-    var common = [
-      FieldShape(
-        "apiVersion", .string,
-        Text(
-          "The API group and version of the object, such as v1 or apps/v1.",
-          "对象的 API 组和版本，例如 v1、apps/v1。")),
-      FieldShape(
-        "kind", .string,
-        Text("The type of the object, in CamelCase. Immutable.", "对象的类型，采用驼峰写法。创建后不可修改。")),
-      FieldShape(
-        "metadata", .structure { Metadata.schema.structure },
-        Text("The standard object metadata.", "对象的标准元数据。")),
-    ]
-    common.removeAll { structure[$0.name] != nil }
-    return Structure(structure.name, structure.text, common + structure.fields)
+    root = structure.withCommonFields
   }
 
   /// The header of a page.
@@ -130,4 +111,25 @@ struct Explanation {
   }
 
   private func shown(_ value: String) -> String { value.isEmpty ? "\"\"" : value }
+}
+
+extension Structure {
+  /// A kind's fields with `apiVersion`, `kind` and `metadata`.
+  package var withCommonFields: Structure {
+    var common: [FieldShape] = [
+      FieldShape(
+        "apiVersion", .string,
+        Text(
+          "The API group and version of the object, such as v1 or apps/v1.",
+          "对象的 API 组和版本，例如 v1、apps/v1。")),
+      FieldShape(
+        "kind", .string,
+        Text("The type of the object, in CamelCase. Immutable.", "对象的类型，采用驼峰写法。创建后不可修改。")),
+      FieldShape(
+        "metadata", .structure { Metadata.schema.structure },
+        Text("The standard object metadata.", "对象的标准元数据。")),
+    ]
+    common.removeAll { self[$0.name] != nil }
+    return Structure(name, text, common + fields)
+  }
 }

@@ -1,6 +1,7 @@
 import Cluster
 import Flags
 import Messages
+import Resources
 
 /// The parts of releases after 1.32 that are not simulated. They get a note only in a release that
 /// has them. A lookup in a `LimitationTable` returns nil for an unlisted key, and `system.report`
@@ -18,9 +19,11 @@ enum NewerFeatures {
       ["MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding"]
     ),
   ]
-  private static let fieldChanges: [(change: ReleaseChange, field: String)] = [
-    (.stopSignalField, "stopSignal"), (.autoscalerToleranceField, "tolerance"),
-  ]
+  fileprivate static let fieldChanges: [(change: ReleaseChange, field: String, owners: [String])] =
+    [
+      (.stopSignalField, "stopSignal", ["Lifecycle", "ContainerStatus"]),
+      (.autoscalerToleranceField, "tolerance", ["HPAScalingRules"]),
+    ]
 
   /// Reports the newer flags on the command line that have no effect.
   static func check(_ flags: ParsedFlags, _ release: Release, _ system: inout System) {
@@ -53,7 +56,7 @@ enum NewerFeatures {
   /// Reports unknown fields, given by their paths, if the server's release has them.
   static func report(fields paths: [String], _ system: inout System) {
     let names: [Substring] = paths.compactMap { $0.split(whereSeparator: "./".contains).last }
-    for (change, field) in fieldChanges
+    for (change, field, _) in fieldChanges
     where names.contains(field[...]) && system.serverRelease().has(change) {
       system.report(api[field])
       // The command continues with its other objects, but this is the cause of its failure.
@@ -81,4 +84,11 @@ enum NewerFeatures {
         real: Text("A real API server of this release knows this field.", "该版本的真实 API 服务器能识别这个字段。"),
         instead: Text("Remove the field to run the manifest here.", "要在这里运行该清单，请删除这个字段。")),
     ])
+}
+
+extension Structure {
+  /// True for a field that a newer release has, and that the schema leaves out.
+  package func hasUnsimulatedField(_ name: String) -> Bool {
+    NewerFeatures.fieldChanges.contains { $0.field == name && $0.owners.contains(self.name) }
+  }
 }

@@ -145,6 +145,7 @@ struct NestingState {
   let path: Int
   let loopDepth: Int
   let conditionDepth: Int
+  let prerequisiteDepth: Int
   let callDepth: Int
   let depth: Int
   let running: [RunningProgram]
@@ -154,8 +155,8 @@ struct NestingState {
 extension ShellInterpreter {
   func nestingState(_ system: System) -> NestingState {
     NestingState(
-      path: path.count, loopDepth: loopDepth, conditionDepth: conditionDepth, callDepth: callDepth,
-      depth: system.depth,
+      path: path.count, loopDepth: loopDepth, conditionDepth: conditionDepth,
+      prerequisiteDepth: prerequisiteDepth, callDepth: callDepth, depth: system.depth,
       running: system.running, isTail: isTail)
   }
 
@@ -163,6 +164,7 @@ extension ShellInterpreter {
     path.removeLast(max(0, path.count - nesting.path))
     loopDepth = nesting.loopDepth
     conditionDepth = nesting.conditionDepth
+    prerequisiteDepth = nesting.prerequisiteDepth
     callDepth = nesting.callDepth
     system.depth = nesting.depth
     system.running = nesting.running

@@ -10,6 +10,8 @@ package final class CommandLog: Sendable {
     package let exit: Int32
     /// True in the condition of `if` or a loop, after `!`, and before `&&` or `||`.
     package let isTested: Bool
+    /// Like `isTested`, but false before an `&&` that has no `||` after it and no loop to retry it.
+    package let isAnticipated: Bool
   }
 
   package struct Line: Sendable {
@@ -42,6 +44,14 @@ package final class CommandLog: Sendable {
     let log = CommandLog()
     $current.withValue(log, operation: body)
     return log.state.withLock { $0.ended }
+  }
+
+  /// The lines that run during `body`, followed by the background jobs and the lines that have not
+  /// ended. Those have only their text and their failures.
+  package static func recordWithJobs(_ body: () -> Void) -> [Line] {
+    let log = CommandLog()
+    $current.withValue(log, operation: body)
+    return log.state.withLock { $0.ended + $0.running.values.sorted { $0.text < $1.text } }
   }
 
   /// - Parameter typed: the line as it was typed, if the console has rewritten it for the shell.

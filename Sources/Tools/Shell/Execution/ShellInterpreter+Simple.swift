@@ -78,7 +78,9 @@ extension ShellInterpreter {
   private func logFailure(of words: [String], _ system: inout System) {
     guard system.session.status != 0 else { return }
     CommandLog.current?.add(
-      CommandLog.Failure(words: words, exit: system.session.status, isTested: conditionDepth > 0),
+      CommandLog.Failure(
+        words: words, exit: system.session.status, isTested: conditionDepth > 0,
+        isAnticipated: conditionDepth > (loopDepth == 0 ? prerequisiteDepth : 0)),
       process: system.pid)
   }
 

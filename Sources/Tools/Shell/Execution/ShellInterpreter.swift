@@ -67,6 +67,8 @@ struct ShellInterpreter {
   var callDepth = 0
   /// Positive inside a condition, where a failure does not trigger `set -e`.
   var conditionDepth = 0
+  /// How many of those conditions are only followed by `&&`, so that nothing handles their failure.
+  var prerequisiteDepth: Int = 0
   /// The number of loop iterations since the shell last slept.
   var iterationCount = 0
   /// How many of those iterations could not save a checkpoint, as when they make no system call.
@@ -167,11 +169,15 @@ struct ShellInterpreter {
       let isLast = index == item.operands.count - 1
       isTail = isTailBefore && isLast && operand.pipeline.stages.count == 1
       path.append(.operand(index))
+      let isPrerequisite: Bool =
+        !isLast && item.operands[(index + 1)...].allSatisfy { $0.runsOnSuccess == true }
       if !isLast { conditionDepth += 1 }
+      if isPrerequisite { prerequisiteDepth += 1 }
       let substitutions = openSubstitutions
       let flow = try run(operand.pipeline, &system)
       closeSubstitutions(after: substitutions, &system)
       if !isLast { conditionDepth -= 1 }
+      if isPrerequisite { prerequisiteDepth -= 1 }
       path.removeLast()
       if flow != .next { return flow }
       if isLast, system.session.exitsOnError, conditionDepth == 0, system.session.status != 0,

@@ -1,4 +1,5 @@
 import Cluster
+import Kubectl
 import Resources
 import Snapshots
 import Tree
@@ -86,11 +87,7 @@ extension Completer {
       } ?? 1
     let name: String = parts.prefix(length).joined(separator: ".")
     guard let kind = console.snapshot.kind(name) else { return [] }
-    var fields: [FieldShape] =
-      world.api.type(kind).structure.fields + [
-        FieldShape("apiVersion", .string, .none), FieldShape("kind", .string, .none),
-        FieldShape("metadata", .structure { Metadata.schema.structure }, .none),
-      ]
+    var fields: [FieldShape] = world.api.type(kind).structure.withCommonFields.fields
     for part in parts.dropFirst(length) {
       fields = fields.first { $0.name == part }?.shape.innermostStructure?.fields ?? []
     }

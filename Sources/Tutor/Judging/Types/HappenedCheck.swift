@@ -89,6 +89,7 @@ extension HappenedCheck.Write {
       selection: try ObjectSelection(
         kind: kind, entry, namespace: scoped.count == 2 ? String(scoped[0]) : "default"),
       name: parts.dropFirst().first, pattern: try entry["matches"].mapping(ValuePattern.init))
+    entry.validatePaths(of: .object(kind), isResolved: true)
   }
 
   /// True if a change in the store matches this write. For `changed` with a pattern, the object

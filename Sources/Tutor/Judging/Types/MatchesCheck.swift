@@ -34,6 +34,7 @@ struct MatchesCheck: CheckType {
       (subject, pattern) = try Self.computed(entry, key: key)
       path = nil
       isForEvery = false
+      entry.validatePaths(of: subject, isResolved: false)
       return
     }
     subject = try CheckSubject(entry, key: key)
@@ -49,6 +50,7 @@ struct MatchesCheck: CheckType {
       throw entry.problem("missing required field matches or unchanged")
     }
     isForEvery = try entry["every"]?.flag() ?? false
+    entry.validatePaths(of: subject, isResolved: !subject.isOutput)
   }
 
   func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {

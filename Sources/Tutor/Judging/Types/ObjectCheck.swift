@@ -1,7 +1,6 @@
 import Console
 import CourseFormat
 import Messages
-import Narration
 import Tree
 
 /// `object`: compares a field of an object, or tests that the object exists.
@@ -17,6 +16,7 @@ struct ObjectCheck: CheckType {
     name = try entry.required(key).string()
     path = try entry["path"]?.fieldPath()
     comparison = try Comparison(entry, orExists: true)
+    entry.validatePaths(of: .object(name), isResolved: false)
   }
 
   var text: String? { [name, path, comparison.text].compactMap(\.self).joined(separator: " ") }
@@ -24,13 +24,13 @@ struct ObjectCheck: CheckType {
   func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
     guard let tree = scene.console.tree(of: name) else { return comparison.holds(for: nil) }
     guard let path else { return comparison.holds(for: name) }
-    return comparison.holds(for: tree.value(at: path)?.brief)
+    return comparison.holds(for: CheckPath(path).text(in: tree))
   }
 
   func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
     let console: Console = scene.console
     guard let tree = console.tree(of: name) else { return [console.absence(of: name)] }
-    let value: String? = path.map { tree.value(at: $0)?.flow } ?? name
+    let value: String? = path.map { CheckPath($0).value(in: tree)?.flow } ?? name
     return [
       Difference(
         .object(name), path: path ?? "", expected: comparison.expectation,

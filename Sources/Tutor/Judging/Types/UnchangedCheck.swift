@@ -30,6 +30,7 @@ struct UnchangedCheck: CheckType {
     exceptions =
       try entry["except"]?.list().mapping { item throws(LessonProblem) in try item.fieldPath() }
       ?? []
+    entry.validatePaths(of: subject, isResolved: false)
   }
 
   func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {

@@ -11,6 +11,8 @@ package struct StepScripts: Sendable {
     /// The features that the scripts used and that are not simulated.
     package var limitations: [Limitation] = []
     package var failures: [Text] = []
+    /// Each script's exit code; nil for one that reached its time or work limit.
+    package var exits: [Int32?] = []
 
     package var notes: [Text] { limitations.map(\.note) }
   }
@@ -18,6 +20,7 @@ package struct StepScripts: Sendable {
   var background: String?
   var foreground: String?
 
+  package var texts: [String] { [background, foreground].compactMap(\.self) }
   package var isEmpty: Bool { background == nil && foreground == nil }
 
   /// Runs the background script first, because the foreground script usually waits for it.
@@ -31,6 +34,7 @@ package struct StepScripts: Sendable {
         ? Text("The background script", "后台脚本") : Text("The foreground script", "前台脚本")
       if mode == .foreground { report.output = result.output.lastLines(40) }
       report.limitations += result.limitations.filter { !report.limitations.contains($0) }
+      report.exits.append(result.exit)
       report.failures += [result.failure(of: name)].compactMap(\.self)
     }
     return report

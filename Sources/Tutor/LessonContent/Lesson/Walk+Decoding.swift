@@ -104,6 +104,7 @@ extension EventPattern {
     kind = try entry["kind"]?.string()
     name = try entry["name"]?.string()
     path = try entry["path"]?.string()
+    entry.validateEventPath()
     value = try entry["becomes"]?.word()
     note = try entry["note"]?.string()
     guard self != EventPattern() else {

@@ -13,6 +13,8 @@ package struct ScenarioLesson {
 
   package private(set) var definition: String = ""
   package private(set) var text: String = ""
+  /// The setup scripts and assets that `index.json` names and the folder lacks.
+  fileprivate private(set) var missingSetupFiles: [String] = []
 
   private let files: LessonFiles
   private let index: ScenarioIndex
@@ -94,7 +96,10 @@ package struct ScenarioLesson {
       // Katacoda also finds scripts among the assets.
       guard
         var script = read(!files.has(path) && files.has("assets/" + path) ? "assets/" + path : path)
-      else { continue }
+      else {
+        if field != "verify" { missingSetupFiles.append(path) }
+        continue
+      }
       guard script.utf8.count <= Self.scriptBytes else {
         throw LessonProblem(files.location(of: path), nil, "a script can have at most 256 KiB")
       }
@@ -145,7 +150,10 @@ package struct ScenarioLesson {
           throw index.problem("details.assets.\(host)[\(position)]: expected file and target")
         }
         let matches: [String] = available.filter { Self.matches($0, pattern) }
-        if matches.isEmpty { noticeMissing("assets/" + pattern) }
+        if matches.isEmpty {
+          noticeMissing("assets/" + pattern)
+          missingSetupFiles.append("assets/" + pattern)
+        }
         let mode: String = asset["chmod"]?.brief ?? ""
         let isExecutable: Bool =
           Int(mode, radix: 8).map { $0 & 0o100 != 0 } ?? (mode.contains("x") && !mode.contains("-"))
@@ -176,5 +184,13 @@ package struct ScenarioLesson {
         : ends.filter { $0 < names.count && names[$0].isLike(String(part)) }.map { $0 + 1 }
     }
     return !ends.isEmpty
+  }
+}
+
+extension Lesson {
+  /// For a scenario, the setup scripts and assets that its `index.json` names and its folder lacks.
+  package var missingSetupFiles: [String] {
+    guard isScenario, let files = definition.file.files else { return [] }
+    return (try? ScenarioLesson(id: id, files.subfolder(folder)))?.missingSetupFiles ?? []
   }
 }

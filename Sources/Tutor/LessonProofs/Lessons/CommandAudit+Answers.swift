@@ -21,8 +21,12 @@ extension CommandAudit {
     from start: Console
   ) {
     let commands: [CheckedCommand] = question.answerSource.commands
-    if case .commandChoices(let choices, _) = question.answerSource {
+    switch question.answerSource {
+    case .commandChoices(let choices, _):
       for line in log { check(choices.flatMap(\.lines), in: [line]) }
+    // A check validates its own paths.
+    case .choices: break
+    default: for command in commands { checkPaths(in: command.text) }
     }
     // `isCheck` marks a line that ran on a copy of the world to compute the answer.
     for line in log where line.isCheck {

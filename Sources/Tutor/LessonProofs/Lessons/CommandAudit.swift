@@ -65,6 +65,7 @@ struct CommandAudit {
 
   private mutating func check(_ line: CommandLog.Line, isShown: Bool, seeking sought: [String] = [])
   {
+    if isShown { checkPaths(in: line.text) }
     let failures: [FailedCommand] = unexpected(in: line, seeking: sought)
     guard let failure = failures.first(where: { !$0.isHandled || $0.isNotFound }) else { return }
     // The line itself names a program that exists nowhere in the simulator.
@@ -72,6 +73,16 @@ struct CommandAudit {
       failure.isNotFound && !failure.isNested && !failure.isHandled && !failure.words.isEmpty
       && !failure.program.contains("/") && !Console.shell.names.contains(failure.program)
     report(failure, in: line, as: isShown && isUnknown ? .error : .advice)
+  }
+
+  /// Reports a path that no object has. kubectl prints nothing for it, and still succeeds.
+  mutating func checkPaths(in line: String) {
+    guard !expectations.allowsFailure(of: line) else { return }
+    let command: String = "`\(line.squeezed.truncated(to: 300))`"
+    for mistake in KubectlRead.pathMistakes(in: line) {
+      let message = Text("\(command): \(mistake.english)", "\(command)：\(mistake.chinese)")
+      problems.append((.error, message))
+    }
   }
 
   /// The line's failures, unless they are declared or the author looks for their message.

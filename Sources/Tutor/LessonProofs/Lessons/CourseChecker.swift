@@ -44,6 +44,7 @@ package struct CourseChecker: Sendable {
       }
     }
     proof.isBroken = files.log?.problems.isEmpty == false
+    proof.add(pathMistakesIn: files, options.language)
     proof.add(problemsIn: files)
     return proof
   }

@@ -1,4 +1,5 @@
 import CourseFormat
+import Messages
 
 /// A problem that a proof found, with its location.
 package struct Finding: Hashable, Sendable, CustomStringConvertible {
@@ -110,6 +111,11 @@ package struct CheckReport: Sendable {
   mutating func add(problemsIn files: LessonFiles) {
     findings = (files.log?.problems ?? []).map(Finding.init) + findings
     warnings += (files.log?.warnings ?? []).map(Finding.init)
+  }
+
+  /// Inserts the mistakes in paths before the other findings, which they may have caused.
+  mutating func add(pathMistakesIn files: LessonFiles, _ language: Language) {
+    findings = (files.log?.pathMistakes ?? []).map { Finding($0.problem(in: language)) } + findings
   }
 
   mutating func count(_ name: String, _ number: Int = 1) {

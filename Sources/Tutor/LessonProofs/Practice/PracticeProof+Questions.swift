@@ -99,6 +99,14 @@ extension PracticeProof {
       list(answer: texts(right, asked), of: template, seed: seed)
     }
     count("answers")
+    guard question.form != .choice || asked.stated.count < 2 else {
+      let count: Int = asked.stated.count
+      let message = Text(
+        "\(count) choices have \"right: true\", but \"form: choice\" allows one; keep one, or use \"form: choices\"",
+        "有 \(count) 个选项标了 \"right: true\"，但 \"form: choice\" 只允许一个；请只保留一个，或改用 \"form: choices\"")
+      fail(template, message[options.language])
+      return []
+    }
     guard !right.isEmpty, right != [""] else {
       fail(template, "the computed answer is empty" + question.evidence(in: console))
       return []

@@ -57,6 +57,7 @@ package struct PracticeProof: Sendable {
       }
       if only.isEmpty, shard.index == 0 { checker.proveInterview() }
       if only.isEmpty || only == [docsTarget], shard.index == 0 { checker.proveDocs() }
+      checker.proof.add(pathMistakesIn: files, options.language)
       checker.proof.add(problemsIn: files)
       return checker.proof
     } catch {

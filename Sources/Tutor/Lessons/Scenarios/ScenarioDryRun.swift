@@ -5,6 +5,7 @@ import Judging
 import LessonContent
 import Markdown
 import Messages
+import Shell
 import Simulation
 import Snapshots
 import Typography
@@ -27,53 +28,57 @@ package struct ScenarioDryRun {
   package private(set) var commandCount: Int = 0
   package private(set) var solvedCount: Int = 0
 
+  /// The texts of the scenario's assets, which a setup script may run.
+  private let assets: [String]
   private var console: Console
   /// The run stops when the work counters of `console` reach this value.
   private var limit: Work
   private var failureCount: Int = 0
   private var hasUnsolvedTask: Bool = false
-  /// An unsimulated feature that a setup script needed. It counts only if something else fails,
-  /// because setup scripts often do more than the steps require.
+  /// An unsimulated feature that a setup script needed. The scenario stops at it only if something
+  /// else fails, because setup scripts often do more than the steps require.
   private var setupNeed: Need?
+  /// The first way in which the setup did not run whole.
+  private var setupDoubt: ScenarioDoubt?
+  /// The first command that the dry run could not run as a learner would, in a step that no verify
+  /// script proved.
+  private var commandDoubt: ScenarioDoubt?
   private var downloads = FailedDownloads()
 
   package init(_ lesson: Lesson) {
+    assets = lesson.start.files.map(\.text)
     console = lesson.beginning(seed: 1, .english)
     limit = Work(console) + Self.budget
     // A scenario's text expects the learner to interrupt a load generator, so limit each line.
     console.settings.lineTimeLimit = .seconds(120)
+    setupDoubt = lesson.missingSetupFiles.first.map(ScenarioDoubt.missingFile)
     for step in lesson.steps {
       guard let end = run(step, lesson.texts[0].step(step.id)?.blocks ?? []) else { continue }
       verdict = end
       return
     }
-    if let download = downloads.first {
-      verdict = download.verdict
-      return
-    }
+    verdict = finalVerdict
+  }
+
+  /// The verdict of a run that reached the end.
+  private var finalVerdict: ScenarioVerdict {
+    if let download = downloads.first { return download.verdict }
     let hasEnoughEvidence: Bool =
       solvedCount > 0
       || commandCount >= Self.minimumCommandCount && failureCount * 3 <= commandCount
-    guard hasUnsolvedTask || !hasEnoughEvidence else { return }
-    verdict = setupNeed?.verdict ?? .tooFewCommands
+    let hasFailed: Bool = hasUnsolvedTask || !hasEnoughEvidence && failureCount > 0
+    if hasFailed, commandDoubt == nil, let setupNeed { return setupNeed.verdict }
+    if let doubt = setupDoubt ?? commandDoubt { return .cannotTell(doubt) }
+    return hasUnsolvedTask || !hasEnoughEvidence ? .tooFewCommands : .works
   }
 
   /// Returns the verdict if the run ends at this step.
   private mutating func run(_ step: Step, _ blocks: [Block]) -> ScenarioVerdict? {
     let stepName: Text = Self.name(of: step)
-    guard !Work(console).reaches(limit) else { return .tooMuchWork(at: stepName) }
-    let report: StepScripts.Report = step.scripts.run(in: &console)
-    findings += (report.notes + report.failures).map { (step.id, $0) }
-    // A limitation is a feature that is not simulated. Ignore those that report a user's mistake.
-    let lacked: [Limitation] = report.limitations.filter { $0.mistake == nil }
-    if let image = lacked.first(where: \.isAboutImage) {
-      return .stops(at: stepName, need: image.subject)
-    }
-    if let need = lacked.first(where: URLLimitations.isAboutDownload)
-      ?? (report.failures.isEmpty ? nil : lacked.last)
-    {
-      setupNeed = setupNeed ?? Need(stepName: stepName, subject: need.subject)
-    }
+    guard !Work(console).reaches(limit) else { return .cannotTell(.tooMuchWork(at: stepName)) }
+    if let end = setUp(step) { return end }
+    let earlierDoubt: ScenarioDoubt? = commandDoubt
+    let earlierSolvedCount: Int = solvedCount
     let start: Console = console
     var need: Need?
     for command in ScenarioCommand.all(in: blocks, console) {
@@ -83,9 +88,53 @@ package struct ScenarioDryRun {
     if case .task(let task) = step.content, let script = task.script,
       !verify(script, of: step, since: start, &need), need == nil
     {
-      return .tooMuchWork(at: stepName)
+      return .cannotTell(.tooMuchWork(at: stepName))
     }
+    if solvedCount > earlierSolvedCount { commandDoubt = earlierDoubt }
     return need?.verdict
+  }
+
+  /// Runs a step's setup scripts. Returns the verdict if the run ends there.
+  private mutating func setUp(_ step: Step) -> ScenarioVerdict? {
+    guard !step.scripts.isEmpty else { return nil }
+    let stepName: Text = Self.name(of: step)
+    var report: StepScripts.Report?
+    let log: [CommandLog.Line] = CommandLog.recordWithJobs {
+      report = step.scripts.run(in: &console)
+    }
+    guard let report else { return nil }
+    // The log also has the lines of containers and probes.
+    let script: String = (step.scripts.texts + assets).joined(separator: "\n")
+    let failures: [FailedCommand] = log.filter {
+      $0.text.contains(Console.scriptPath) || script.contains($0.text)
+    }.flatMap { FailedCommand.all(in: $0, of: script) }
+    let failed: [ScenarioDoubt] = failures.map {
+      let command: String = $0.words.joined(separator: " ").squeezed.truncated(to: 80)
+      return .setupFails(at: stepName, command: command.withoutControlCharacters, exit: $0.exit)
+    }
+    findings += (report.notes + report.failures + failed.map(\.text)).map { (step.id, $0) }
+    // A limitation is a feature that is not simulated. Ignore those that report a user's mistake.
+    let lacked: [Limitation] = report.limitations.filter { $0.mistake == nil }
+    if let image = lacked.first(where: \.isAboutImage) {
+      return .stops(at: stepName, need: image.subject)
+    }
+    let download: Limitation? = lacked.first(where: URLLimitations.isAboutDownload)
+    if let need = download ?? (report.failures.isEmpty ? nil : lacked.last) {
+      setupNeed = setupNeed ?? Need(stepName: stepName, subject: need.subject)
+    }
+    // The causes come before their likely consequences.
+    var doubts: [ScenarioDoubt] = []
+    if let need = download ?? lacked.first {
+      doubts.append(.setupLacks(at: stepName, need: need.subject))
+    }
+    doubts += failed
+    for exit in report.exits where exit != 0 {
+      doubts.append(
+        exit.map { .setupFails(at: stepName, command: nil, exit: $0) }
+          ?? .setupUnfinished(at: stepName))
+    }
+    setupDoubt = setupDoubt ?? doubts.first
+    return nil
   }
 
   /// Returns the verdict if the run ends at this command.
@@ -96,12 +145,12 @@ package struct ScenarioDryRun {
   {
     let stepName: Text = Self.name(of: step)
     console.forgetLimitations()
-    guard let errors = console.run(command.line, within: limit) else {
-      return need?.verdict ?? .tooMuchWork(at: stepName)
+    guard let (errors, doubt) = console.run(command.line, at: stepName, within: limit) else {
+      return need?.verdict ?? .cannotTell(.tooMuchWork(at: stepName))
     }
     let limitations: [Limitation] = console.recentLimitations
     let hasFailed: Bool = console.exit != 0
-    findings += limitations.map { (step.id, $0.note) }
+    findings += (doubt.map { [$0.text] } ?? limitations.map(\.note)).map { (step.id, $0) }
     // A download often fails inside a pipeline that succeeds.
     let address: Text? = limitations.first(where: URLLimitations.isAboutDownload)?.subject
     let image: Text? = limitations.first(where: \.isAboutImage)?.subject
@@ -110,6 +159,10 @@ package struct ScenarioDryRun {
     if isInstallation, hasFailed || address != nil { return nil }
     commandCount += 1
     if let image { return need?.verdict ?? .stops(at: stepName, need: image) }
+    if let doubt, address == nil {
+      commandDoubt = commandDoubt ?? doubt
+      return nil
+    }
     if let subject = address ?? (hasFailed ? limitations.last?.subject : nil) {
       need = need ?? Need(stepName: stepName, subject: subject)
       return nil
@@ -119,6 +172,8 @@ package struct ScenarioDryRun {
     let error: String =
       "\(command.line.squeezed.truncated(to: 80)) exits with \(console.exit): \(errors.squeezed.truncated(to: 200))"
     findings.append((step.id, Text(error, error)))
+    // The command may depend on one that the dry run could not finish.
+    guard commandDoubt == nil else { return nil }
     need = need ?? downloads.cause(ofFailing: command.line)
     // A missing command (127) is blamed on the setup script that could not install it, if any.
     return need == nil && console.exit == 127 ? setupNeed?.verdict : nil
@@ -224,14 +279,22 @@ extension Work {
 }
 
 extension Console {
-  /// Runs a line and returns its standard error. Returns nil if the world's counters reach the
-  /// limit, which a load generator can do within one line.
-  fileprivate mutating func run(_ line: String, within limit: Work) -> String? {
+  /// Runs a line. Returns its standard error, and the reason if the dry run kept it from finishing.
+  /// Returns nil if the world's counters reach the limit, which a load generator can do within one
+  /// line.
+  fileprivate mutating func run(_ line: String, at stepName: Text, within limit: Work)
+    -> (errors: String, doubt: ScenarioDoubt?)?
+  {
     submit(line)
-    guard finish(readFile: Self.noDisk, isOverLimit: { Work($0).reaches(limit) }) else {
-      return nil
-    }
+    var doubt: ScenarioDoubt?
+    let hasFinished: Bool = finish(
+      readFile: Self.noDisk, isOverLimit: { Work($0).reaches(limit) },
+      observe: { state in
+        if case .wantsEdit = state { doubt = doubt ?? .needsEditor(at: stepName) }
+        if case .cutOff = state { doubt = doubt ?? .longCommand(at: stepName) }
+      })
+    guard hasFinished else { return nil }
     _ = drainNotes()
-    return drainPieces().filter(\.isError).map(\.text).joined()
+    return (drainPieces().filter(\.isError).map(\.text).joined(), doubt)
   }
 }

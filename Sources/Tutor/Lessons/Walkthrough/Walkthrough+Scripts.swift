@@ -26,7 +26,7 @@ extension Walkthrough {
       say(
         .hint,
         Text("Dry run of this scenario: \(verdict.english).", "本场景的试运行结果：\(verdict.chinese)。"))
-      // The verdict says whether the setup's problems matter.
+      // The verdict names the first of the setup's problems.
       problems = []
     } else if !notes.isEmpty || !problems.isEmpty {
       page { $0.verbatim(.text, "\n") }

@@ -24,7 +24,7 @@ PYTEST = $(SIGNALS) $(VENV)/pytest
 MARKS_fast := and not slow
 MARKS_slow := and slow
 PYTEST_SUITE = $(PYTEST) --numprocesses=auto --dist=worksteal --durations=50 $(if $(FULL),,-m 'not full $(MARKS_$(SPEED))')
-SLOW_SWIFT_TESTS := theWorldRecovers|aSimulatedTermWrongsNobody|anyLineEnds|tenSittingsHaveTheSameMix|everyPaceLeadsToTheSamePast
+SLOW_SWIFT_TESTS := theWorldRecovers|aSimulatedTermWrongsNobody|nobodyIsGradedOnOtherWork|anyLineEnds|tenSittingsHaveTheSameMix|everyPaceLeadsToTheSamePast
 SWIFT_FILTER_fast := --skip '$(SLOW_SWIFT_TESTS)'
 SWIFT_FILTER_slow := --filter '$(SLOW_SWIFT_TESTS)'
 

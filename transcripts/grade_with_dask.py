@@ -1,21 +1,22 @@
 #!/usr/bin/env python3
-"""Grade the .cast files under a folder on a Dask cluster and print one JSON line each, in path order.
+"""Grade the transcripts in a folder or a zip on a Dask cluster, and print the rows of `kubestep grade` as JSON lines.
 
-Workers need kubestep installed, but no shared file system: they get the assignment, the class's files beside it, the
-lessons and the time zone. They replay the transcripts in batches, and one of them then grades the whole class from the
-results. The exit status is 0 when every file got a row, whatever its verdict, and 2 otherwise.
+This machine and the workers need kubestep installed, but no shared file system: the workers get the assignment, the
+rosters, the lessons and the time zone. They replay the transcripts in batches, and one of them then grades the whole
+class from the results. The exit status is 0 when every file got a row, whatever its verdict, and 2 otherwise.
 """
 
 import argparse
 import codecs
-import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
 from collections import deque
 from collections.abc import Iterator
+from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
@@ -23,7 +24,6 @@ import yaml  # type: ignore[import-untyped]
 from distributed import Client, Future
 
 BATCHES_PER_THREAD = 2
-MAX_TRANSCRIPT_BYTES = 64 << 20
 MAX_COURSE_BYTES = 64 << 20
 NORMAL_EXIT_CODES = (0, 1, 2, 4)
 LOCAL_ZONE = Path("/etc/localtime")
@@ -95,7 +95,7 @@ def read_files(*paths: Path) -> dict[Path, bytes]:
     return {path: path.read_bytes() for path in paths if path.is_file()}
 
 
-def make_setup(kubestep: str, assignment: Path | None, lessons: Path | None) -> Setup:
+def make_setup(kubestep: str, assignment: Path | None, roster: Path | None, lessons: Path | None) -> Setup:
     files = read_files(LOCAL_ZONE)
     options: dict[str, Path] = {}
     time_zone = os.environ.get("TZ")
@@ -111,6 +111,9 @@ def make_setup(kubestep: str, assignment: Path | None, lessons: Path | None) -> 
             files |= course
             if course and name.is_absolute():
                 options["--lessons"] = folder
+    if roster:
+        options["--roster"] = Path(os.path.abspath(roster))
+        files[options["--roster"]] = roster.read_bytes()
     if lessons:
         options["--lessons"] = Path(os.path.abspath(lessons))
         if not (course := read_course(options["--lessons"])):
@@ -119,29 +122,6 @@ def make_setup(kubestep: str, assignment: Path | None, lessons: Path | None) -> 
     # A worker may have no time zone database, or an older one.
     zones = read_files(*(ZONES / name for name in zone_names if re.fullmatch(r"[\w+-][\w/+-]*", name)))
     return Setup(kubestep, files | zones, options, time_zone, ZONES if zones else None)
-
-
-def find_transcripts(folder: Path) -> Iterator[Path]:
-    for path in sorted(folder.rglob("*")):
-        if path.is_file() and path.suffix.lower() == ".cast" and not path.name.startswith("._"):
-            yield path
-        elif not path.is_dir():
-            print(f"skipped {path}: not a .cast transcript", file=sys.stderr)
-
-
-def make_request(path: Path, folder: Path) -> bytes:
-    """Return a line for `grade --stream`. A file that cannot be read is sent empty, so that it still gets a row."""
-    try:
-        if path.stat().st_size > MAX_TRANSCRIPT_BYTES:
-            raise OSError(f"larger than {MAX_TRANSCRIPT_BYTES >> 20} MiB")
-        data = path.read_bytes()
-    except OSError as error:
-        print(f"cannot read {path}: {error}", file=sys.stderr)
-        data = b""
-    encoding = "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig"
-    name = bytes(path.relative_to(folder)).decode(errors="backslashreplace")
-    request = {"id": name, "transcript": data.decode(encoding, errors="replace"), "replayOnly": True}
-    return json.dumps(request).encode()
 
 
 def run_kubestep(requests: list[bytes], setup: Setup) -> Response:
@@ -158,23 +138,19 @@ def run_kubestep(requests: list[bytes], setup: Setup) -> Response:
         environment = os.environ | {"TZ": f":{folder}{LOCAL_ZONE}" if setup.time_zone is None else setup.time_zone}
         if setup.zones:
             environment["TZDIR"] = f"{folder}{setup.zones}"
-        stdin = b"".join(request + b"\n" for request in requests)
+        stdin = b"\n".join(requests)
         result = subprocess.run(command, input=stdin, capture_output=True, check=False, env=environment)
     messages = result.stderr.decode(errors="replace").replace(folder, "")
     lines = result.stdout.splitlines()
-    if result.returncode not in NORMAL_EXIT_CODES or len(lines) != len(requests):
+    if result.returncode not in NORMAL_EXIT_CODES or len(lines) < len(requests):
         raise RuntimeError(f"kubestep exited with status {result.returncode}: {messages}")
     return Response(lines, messages.splitlines())
 
 
-def replay_folder(client: Client, folder: Path, setup: Setup, size: int) -> Iterator[Response]:
+def replay(client: Client, listing: Iterator[bytes], setup: Setup, size: int) -> Iterator[Response]:
     """Yield the replays in order, with a bounded number of batches in flight."""
-    paths = list(find_transcripts(folder))
-    if not paths:
-        raise RuntimeError(f"no .cast files in {folder}")
     pending: deque[Future] = deque()
-    for start in range(0, len(paths), size):
-        requests = [make_request(path, folder) for path in paths[start : start + size]]
+    while requests := list(islice(listing, size)):
         pending.append(client.submit(run_kubestep, requests, setup, pure=False))
         if len(pending) >= BATCHES_PER_THREAD * sum(client.nthreads().values()):
             yield pending.popleft().result()
@@ -182,9 +158,11 @@ def replay_folder(client: Client, folder: Path, setup: Setup, size: int) -> Iter
         yield pending.popleft().result()
 
 
-def grade_folder(client: Client, folder: Path, setup: Setup, size: int) -> Response:
-    """Return a row for each file, and each warning once."""
-    batches = list(replay_folder(client, folder, setup, size))
+def grade(client: Client, listing: Iterator[bytes], setup: Setup, size: int) -> Response:
+    """Return a row for each file and each missing student, and each warning once."""
+    batches = list(replay(client, listing, setup, size))
+    if not batches:
+        raise RuntimeError("no transcripts found")
     replays = [line for batch in batches for line in batch.lines]
     # A grade depends on the student's other attempts and on classmates' work, so one task gets all replays.
     graded: Response = client.submit(run_kubestep, replays, setup, pure=False).result()
@@ -195,20 +173,24 @@ def grade_folder(client: Client, folder: Path, setup: Setup, size: int) -> Respo
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("scheduler", help="address of the Dask scheduler, such as tcp://127.0.0.1:8786")
-    parser.add_argument("folder", type=Path, help="folder of transcripts")
+    parser.add_argument("folder", type=Path, help="folder or zip of transcripts")
     parser.add_argument("--assignment", type=Path, help="assignment file, which is sent to the workers")
+    parser.add_argument("--roster", type=Path, help="class roster, which is sent to the workers")
     parser.add_argument("--lessons", type=Path, help="course or lesson folder or zip, which is sent to the workers")
-    parser.add_argument("--kubestep", default="kubestep", help="path of the binary on the workers")
+    parser.add_argument("--kubestep", default="kubestep", help="path of the binary on the workers, and here if found")
     parser.add_argument("--batch-size", type=int, default=16, help="transcripts per task (default: %(default)s)")
     args = parser.parse_args()
     if args.batch_size < 1:
         parser.error("--batch-size must be at least 1")
     try:
-        setup = make_setup(args.kubestep, args.assignment, args.lessons)
-        with Client(args.scheduler) as client:
-            graded = grade_folder(client, args.folder, setup, args.batch_size)
+        setup = make_setup(args.kubestep, args.assignment, args.roster, args.lessons)
+        command = [shutil.which(args.kubestep) or "kubestep", "grade", "--list", "--", args.folder]
+        with Client(args.scheduler) as client, subprocess.Popen(command, stdout=subprocess.PIPE) as lister:
+            graded = grade(client, iter(lister.stdout or []), setup, args.batch_size)
         sys.stderr.writelines(warning + "\n" for warning in graded.warnings)
         sys.stdout.buffer.writelines(row + b"\n" for row in graded.lines)
+        if lister.returncode != 0:
+            raise RuntimeError("not every file was graded")
     except (OSError, RuntimeError) as error:
         parser.exit(2, f"{parser.prog}: {error}\n")
 

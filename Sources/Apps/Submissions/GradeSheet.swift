@@ -29,7 +29,7 @@ package struct GradeSheet: Sendable {
   package let roster: Roster
   /// True to leave the other assignments of a Canvas gradebook out of the result. Canvas imports
   /// every cell that differs from its own, so a blank one erases a grade that was given after the export.
-  package var omitsOtherAssignments: Bool = false
+  package var omitsOtherAssignments: Bool = true
   private let layout: GradeSheetLayout
   /// The maximum grade, by student ID.
   private var maximums: [String: SheetNumber] = [:]
@@ -93,8 +93,8 @@ package struct GradeSheet: Sendable {
     if !omitsOtherAssignments, !layout.otherAssignments.isEmpty {
       advice.append(
         Text(
-          "This file also has other assignments. Importing it undoes every change to their grades since the export. To leave them out, add --only-column.",
-          "此文件中还有其他作业。导入后，这些作业的成绩会恢复到导出时的状态。如需去掉这些列，请加上 --only-column。"))
+          "This file also has other assignments. Importing it undoes every change to their grades since the export. To leave them out, omit --no-only-column.",
+          "此文件中还有其他作业。导入后，这些作业的成绩会恢复到导出时的状态。如需去掉这些列，请不要使用 --no-only-column。"))
     }
     if table.header.line > 1 {
       advice.append(

@@ -16,8 +16,8 @@ package struct Roster: Sendable {
   /// The student who submitted a file, according to its path.
   package enum Submitter: Equatable, Sendable {
     case student(Student)
-    /// The path names someone, but no single student on the roster.
-    case unknown
+    /// The path names someone, but no single student on the roster. These students have that name.
+    case candidates([Student])
     /// The path contains no name or ID.
     case unnamed
 
@@ -38,6 +38,9 @@ package struct Roster: Sendable {
 
   /// False for Moodle's worksheet under anonymous marking, which has only participant numbers.
   package var hasLearnerIDs: Bool { !table.columns.identifiers.isEmpty }
+
+  /// True for a gradebook that Canvas exported.
+  package var isCanvas: Bool { directory.hasCanvasIDs }
 
   /// - Parameter encoding: nil to detect it.
   package init(bytes: [UInt8], encoding: TextEncoding? = nil) throws(RosterError) {
@@ -135,13 +138,13 @@ package struct Roster: Sendable {
     return Self.identifiers(in: row, other.table.columns).compactMap(student(id:)).only
   }
 
-  /// Finds the student who submitted the file at a `Submission.pathInCollection`.
+  /// Finds the student who submitted a file.
   ///
   /// - Parameter requiresNumber: true if the roster is this assignment's own worksheet. Otherwise,
   ///   a name can match instead of a participant number, because Moodle assigns new numbers for
   ///   each assignment.
-  package func submitter(ofPath path: String, requiresNumber: Bool = false) -> Submitter {
-    directory.submitter(ofPath: path, requiresNumber: requiresNumber)
+  package func submitter(of path: SubmissionPath, requiresNumber: Bool = false) -> Submitter {
+    directory.submitter(of: path, requiresNumber: requiresNumber)
   }
 
   /// The students whose ID or name is part of a file's or a folder's name, as in `30001_week3.cast`.
@@ -149,7 +152,9 @@ package struct Roster: Sendable {
     directory.students(mentionedIn: path)
   }
 
-  func student(participant: String) -> Student? { directory.student(participant: participant) }
+  package func student(participant: String) -> Student? {
+    directory.student(participant: participant)
+  }
 
   /// Normalizes an ID's case, full-width forms and leading zeros.
   package static func canonical(id: String) -> String {

@@ -1,7 +1,5 @@
 /// Finds students by identifier or by the path of a submission, in constant time.
 struct StudentDirectory: Sendable {
-  /// Shorter numbers in a path are more likely counters or years than IDs.
-  private static let minimumDigitsInPath: Int = 5
   private static let maximumNameRotations: Int = 8
   private static let maximumWordsInMention: Int = 4
 
@@ -12,7 +10,7 @@ struct StudentDirectory: Sendable {
   private var byParticipant = StudentIndex()
   private var byName = StudentIndex()
   private var byNameAndID = StudentIndex()
-  private var hasCanvasIDs: Bool = false
+  private(set) var hasCanvasIDs: Bool = false
   private var hasParticipants: Bool = false
 
   mutating func add(
@@ -45,19 +43,22 @@ struct StudentDirectory: Sendable {
 
   /// The outermost path component that names a student decides, because students control the inner
   /// ones.
-  func submitter(ofPath path: String, requiresNumber: Bool) -> Roster.Submitter {
-    func named(_ match: [Roster.Student]?) -> Roster.Submitter {
-      match?.only.map(Roster.Submitter.student) ?? .unknown
+  func submitter(of path: SubmissionPath, requiresNumber: Bool) -> Roster.Submitter {
+    func named(_ match: [Roster.Student]?, namesakes: [Roster.Student]? = nil) -> Roster.Submitter {
+      match?.only.map(Roster.Submitter.student) ?? .candidates(match ?? namesakes ?? [])
     }
-    let components = path.split(separator: "/").map(String.init)
+    let components: [String] = path.components
     for (index, component) in components.enumerated() {
-      switch LMSFileName(components[index...]) {
+      switch LMSFileName(components[index...], allowsCanvas: path.allowsCanvas) {
       case .moodle(let name, let participant):
-        if hasParticipants, requiresNumber { return named(byParticipant[participant]) }
-        return named(byParticipant[participant] ?? byName[name.alphanumericKey])
+        let namesakes: [Roster.Student]? = byName[name.alphanumericKey]
+        if hasParticipants, requiresNumber {
+          return named(byParticipant[participant], namesakes: namesakes)
+        }
+        return named(byParticipant[participant] ?? namesakes)
       case .canvas(let name, let userID, _):
-        if hasCanvasIDs { return named(byCanvasID[userID]) }
         let key = name.alphanumericKey
+        if hasCanvasIDs { return named(byCanvasID[userID], namesakes: byName[key]) }
         return named(byNameAndID["\(key)_\(userID)"] ?? byName[key])
       case nil:
         if let match = match(fileName: component) { return named(match) }
@@ -105,9 +106,9 @@ struct StudentDirectory: Sendable {
   private func match(fileName: String) -> [Roster.Student]? {
     let key = fileName.folded
     if let number = SpreadsheetID.unpadded(key) {
-      if key.count < Self.minimumDigitsInPath { return nil }
+      if key.count < SubmissionPath.minimumDigits { return nil }
       // A padded counter such as 00001 must not match the ID 1.
-      if number.count < Self.minimumDigitsInPath, byID[key] == nil { return nil }
+      if number.count < SubmissionPath.minimumDigits, byID[key] == nil { return nil }
     }
     // An email local part such as `work` or `data` is too common a word to identify the submitter.
     let isID: Bool = key.isDigits || byID[key] != nil

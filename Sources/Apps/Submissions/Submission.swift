@@ -16,6 +16,9 @@ package struct Submission: Sendable {
   package let pathInCollection: String
   package let content: Content
 
+  /// True for a file that macOS adds to a folder or a zip.
+  package var isMetadata: Bool { Location(argument: "").appending(path).isMacOSMetadata }
+
   package init(path: String, pathInCollection: String, content: Content) {
     self.path = path
     self.pathInCollection = pathInCollection

@@ -120,9 +120,8 @@ package struct AssignmentFile: Sendable {
         accommodationsByStudent[key, default: []].append(entry)
       }
     }
-    decisionsByStudent = Dictionary(decisions.map { (enrollment.key($0.learner), $0) }) {
-      $0.merging($1)
-    }
+    decisionsByStudent = Dictionary(grouping: decisions) { enrollment.key($0.learner) }
+      .compactMapValues(Decision.init(merging:))
   }
 
   /// `lesson`, `quiz` or `exam`.
@@ -183,8 +182,7 @@ package struct AssignmentFile: Sendable {
     let found: [Decision] = Set(ids.map(enrollment.key)).sorted().compactMap {
       decisionsByStudent[$0]
     }
-    guard let first = found.first else { return nil }
-    return found.dropFirst().reduce(first) { $0.merging($1) }
+    return Decision(merging: found)
   }
 
   /// The first deadline whose meaning depends on the machine's time zone.

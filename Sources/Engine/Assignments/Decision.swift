@@ -14,7 +14,7 @@ package struct Decision: Sendable {
   /// A comment that the student sees.
   package private(set) var comment: String
   /// Identifies the work and the deadline at the time of the decision, so that a later change can
-  /// be detected. Only the teacher's web page writes it.
+  /// be detected.
   package private(set) var basis: String?
   /// Describes two merged entries that conflict. If it is set, `percent` and `excused` are nil.
   package private(set) var contradiction: Text?
@@ -22,6 +22,8 @@ package struct Decision: Sendable {
   package let line: Int?
   /// Nil unless an entry has the field.
   private var excused: Bool?
+  /// All of the student's entries, about any version of the work; empty in a single entry.
+  private var entries: [Decision] = []
 
   /// True if the assignment counts neither for nor against the student.
   package var isExcused: Bool { excused == true }
@@ -51,8 +53,28 @@ package struct Decision: Sendable {
     }
   }
 
-  /// Combines two entries for one student, field by field.
-  func merging(_ later: Decision) -> Decision {
+  /// Merges one student's entries. Where they are about several versions of the work, it takes the
+  /// last of those versions.
+  package init?(merging decisions: [Decision]) {
+    let entries: [Decision] = decisions.flatMap(\.allEntries)
+    self.init(entries, about: entries.last { $0.basis != nil }?.basis)
+  }
+
+  private init?(_ entries: [Decision], about basis: String?) {
+    let applying: [Decision] = entries.filter { $0.basis == nil || $0.basis == basis }
+    guard let first = applying.first else { return nil }
+    self = applying.dropFirst().reduce(first) { $0.merging($1) }
+    self.entries = entries
+  }
+
+  /// The entries as the file has them.
+  package var allEntries: [Decision] { entries.isEmpty ? [self] : entries }
+
+  /// The student's entries that have this basis or none, merged.
+  package func about(_ basis: String) -> Decision? { Decision(allEntries, about: basis) }
+
+  /// Combines two entries about the same work, field by field.
+  private func merging(_ later: Decision) -> Decision {
     if overrules(later) { return self }
     if later.overrules(self) { return later }
     var merged: Decision = self
@@ -89,13 +111,10 @@ package struct Decision: Sendable {
       return Text("`excused: true` and `excused: false`", "`excused: true` 与 `excused: false`")
     }
     let excusesGraded: Bool = isExcused && later.percent != nil || later.isExcused && percent != nil
-    if differ(\.percent) || excusesGraded {
-      return Text(
-        "\(summary.english) and \(later.summary.english)",
-        "\(summary.chinese)与\(later.summary.chinese)")
-    }
-    guard differ(\.basis) else { return nil }
-    return Text("they are about different versions of the work", "它们针对的是不同版本的作答")
+    guard differ(\.percent) || excusesGraded else { return nil }
+    return Text(
+      "\(summary.english) and \(later.summary.english)",
+      "\(summary.chinese)与\(later.summary.chinese)")
   }
 
   package var summary: Text {

@@ -215,6 +215,22 @@ package struct Grade: Hashable, Sendable {
     return isUndecided && !isPassed ? nil : isPassed
   }
 
+  /// Whether the student's grade reaches the pass mark; nil if they have no grade to pass with yet.
+  var hasStudentPassed: Bool? {
+    switch summary?.state {
+    case .final: passMark.isReached(by: summary?.percent ?? 0, of: 100_000)
+    case .missing: false
+    case nil: hasPassed
+    default: nil
+    }
+  }
+
+  /// The student's ID and name, or else the file.
+  package var studentLabel: String {
+    let parts: [String] = [student.isEmpty ? learner : student, name].filter { !$0.isEmpty }
+    return parts.isEmpty ? file : parts.joined(separator: " ")
+  }
+
   /// The exit code of `kubestep grade` for this transcript.
   package var exitStatus: Int32 {
     switch status {

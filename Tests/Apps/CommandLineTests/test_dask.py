@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 import sys
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -67,3 +68,26 @@ def test_fails_when_the_grader_returns_no_rows(scheduler: str, tmp_path: Path) -
     result = run_example(scheduler, "--assignment", assignment)
     assert (result.returncode, result.stdout) == (2, "")
     assert "kubestep exited with status" in result.stderr
+
+
+def test_finds_what_grade_finds(scheduler: str) -> None:
+    author()
+    write("a.yaml", "format: 1\nid: hw\nlesson: mine/demo\n")
+    write("roster.csv", "id,name\ns1,Ann Lee\ns2,Bo Kim\ns3,Cy Wu\ns4,Di Ng\n")
+    for name in "s1", "s2":
+        kubestep("start", "a.yaml", "--learner", name, "--record", f"{name}.cast", lines=SOLUTION)
+    write("class/Cy Wu_3_assignsubmission_file/empty.cast", "")
+    write("class/.DS_Store", "x")
+    Path("s1.cast").rename("class/renamed.txt")
+    with zipfile.ZipFile("class/more.zip", "w") as archive:
+        archive.write("s2.cast")
+    options = ("--assignment", "a.yaml", "--roster", "roster.csv")
+    expected = json.loads(run(KUBESTEP, "grade", "class", "--format", "json", *options).stdout)
+    for exit_code in 0, 2:
+        result = run(sys.executable, EXAMPLE, scheduler, "class", "--kubestep", KUBESTEP, *options)
+        assert result.returncode == exit_code, result.stderr
+        rows = [json.loads(line) for line in result.stdout.splitlines()]
+        assert [row["student"] for row in rows] == ["s3", "s2", "s1", "s4"]
+        assert [(row["status"], row["grade"]) for row in rows] == [(row["status"], row["grade"]) for row in expected]
+        write("class/work.pdf", "%PDF")
+    assert "work.pdf: skipped" in result.stderr

@@ -186,7 +186,7 @@ def test_a_decision_reaches_only_its_student():
 def test_ambiguous_canvas_ids_and_columns_are_refused():
     hand_in("work.cast", 72)
     sheet = CANVAS.format("", "").replace(",u1,", ",72,")
-    output, messages = fill(sheet, "--accept", "submitter-not-checked")
+    output, messages = fill(sheet, "--accept", "submitter-not-checked", "--no-only-column")
     assert output.decode() == sheet and 'ID "72" is ambiguous' in messages
     other = "Student,ID,SIS User ID,Lab (9)\nPoints Possible,,,5\nAnn,1,72,\n"
     assert not fill(other, "--held-json", "held.json")[0]
@@ -199,20 +199,21 @@ def test_canvas():
     hand_in("wangwei_LATE_72_2_a.cast", 30002)
     hand_in("leesam_73_3_a.cast", 30003)
     blank = CANVAS.format("", "")
-    output, messages = fill(blank)
+    output, messages = fill(blank, "--no-only-column")
     assert output.decode() == CANVAS.format("13.60", "")
     assert "Canvas marked the upload as LATE" in messages and "kept the existing grade EX" in messages
     renamed = blank.replace("Week 3", "Lab")
     assert 'choose one with --column: "Login (8)", "Lab (9)"' in fill(renamed)[1]
     assert "no assignment is named" in fill(renamed, "--column", "Current Score")[1]
-    assert fill(renamed, "--column", "lab")[0] == output.replace(b"Week 3", b"Lab")
+    assert fill(renamed, "--column", "lab", "--no-only-column")[0] == output.replace(b"Week 3", b"Lab")
 
 
-def test_only_one_canvas_assignment_can_be_written():
+def test_only_one_canvas_assignment_is_written():
     hand_in("wangwei_71_1_a.cast", 30001)
     sheet = CANVAS.format("", "")
-    assert "add --only-column" in fill(sheet)[1]
-    output, messages = fill(sheet, "--only-column")
+    assert "undoes every change" in fill(sheet, "--no-only-column")[1]
+    output, messages = fill(sheet)
+    assert (output, messages) == fill(sheet, "--only-column")
     expected = [cells[:5] + cells[6:] for cells in csv.reader(CANVAS.format("13.60", "").splitlines())]
     assert list(csv.reader(output.decode().splitlines())) == expected and "--only-column" not in messages
 
@@ -265,14 +266,14 @@ def test_submitters_and_extra_attempts():
     write("sheet.csv", HEADER + "".join(row(number) for number in range(1, 5)))
     rows = grade(*sorted(Path("in").iterdir()), *CHECKED, "--roster", "sheet.csv")
     assert [(set(remarks(r)) - {"viewed-solution"}, r["credit"]) for r in rows] == [
-        ({"unknown-submitter", "late"}, None),
+        (set(), 80),
         ({"attempt"}, 80),
         ({"attempt"}, 80),
-        ({"unknown-submitter"}, None),
+        (set(), 80),
         (set(), 80),
     ]
     output, messages = fill(Path("sheet.csv").read_text())
-    assert column(output, "Grade") == ["40.00", "", "", "40.00"] and "2 left blank" in messages
+    assert column(output, "Grade") == ["40.00"] * 4 and "30001 Wei Wang: 2 files count" in messages
 
 
 def test_every_format_has_percent_and_credit():

@@ -5,6 +5,7 @@ import json
 import re
 import shutil
 from pathlib import Path
+from unittest.mock import ANY
 
 import pytest
 import yaml
@@ -61,9 +62,9 @@ def test_attempts_keep_their_rows_and_share_one_grade():
     assert (topic["right"], topic["tries"]) == (1, 2)
 
 
-@pytest.mark.parametrize(("folder", "expected"), [("in/30001", 100), ("in", None)])
-def test_a_second_copy_is_harmless_only_from_the_same_submitter(folder, expected):
-    shutil.copy(hand_in(f"{folder}/work.cast", RIGHT), f"{folder}/work (1).cast")
+@pytest.mark.parametrize(("copy", "expected"), [("30001/b.cast", 100), ("b.cast", 100), ("30002.cast", None)])
+def test_a_second_copy_is_harmless_unless_a_classmate_hands_it_in(copy, expected):
+    shutil.copy(hand_in("in/30001/a.cast", RIGHT), f"in/{copy}")
     assert grades("--roster=roster.csv") == [expected, expected]
 
 
@@ -117,14 +118,17 @@ def test_decisions_under_any_id_merge_and_a_contradiction_holds():
 def test_the_printed_lines_settle_every_held_grade(words):
     hand_in("in/a.cast", RIGHT, minutes_ago=5)
     hand_in("in/b.cast", HALF, minutes_ago=20)
-    hand_in("in/c.cast", HALF, learner="3002")
+    hand_in("in/30002.cast", HALF, learner="3002")
     fields = {"quiz": QUIZ, "due": at(-3_600)}
     assign(**fields)
     result = run("grade", "in", CHECKED, "--roster=roster.csv", *words)
     decisions = pasted(result.stdout + result.stderr)
-    assert decisions == [{"learner": "30001", "accept": ["late", "duplicate"]}, {"learner": "3002", "percent": 50}]
+    assert decisions == [
+        {"learner": "3002", "percent": 50, "basis": ANY},
+        {"learner": "30001", "accept": ["late", "duplicate"], "basis": ANY},
+    ]
     assign(**fields, decisions=decisions)
-    assert grades("--roster=roster.csv") == [100, 100, 50]
+    assert grades("--roster=roster.csv") == [50, 100, 100]
 
 
 def test_grade_and_check_report_entries_without_effect():

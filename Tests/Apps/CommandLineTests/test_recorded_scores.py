@@ -116,7 +116,10 @@ def test_a_handed_in_file_is_held_with_a_line_for_each_score():
     assert (*verdict(row), row["recordedScore"], row["grade"]["state"]) == ("unverified", 6, 10, False, 10, "held")
     assert (row["divergence"]["number"], row["divergence"]["line"]) == (2, start_pod("uno"))
     lines = dict(pasted_lines(path, *CHECKED))
-    assert lines == {"recorded": '- {learner: "s1", percent: 90}', "replayed": '- {learner: "s1", percent: 54}'}
+    assert {side: line.split(", basis: ")[0] for side, line in lines.items()} == {
+        "recorded": '- {learner: "s1", percent: 90',
+        "replayed": '- {learner: "s1", percent: 54',
+    }
     work = json.loads(Path("assignments/work.yaml").read_text())
     text = "".join(f"{key}: {json.dumps(value)}\n" for key, value in work.items())
     write("assignments/work.yaml", f"{text}decisions:\n{lines['recorded']}\n")

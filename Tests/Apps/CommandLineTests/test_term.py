@@ -277,7 +277,7 @@ def test_students_who_share_a_state_folder_keep_their_own_grades():
     shutil.rmtree("data/s2")
     assert [record["percent"] for record in gradebook().values()] == exported(2) == [100, 50]
     result = run("grade", ".", CHECKED)
-    assert "(2 verified)" in result.stdout and ".replay" not in result.stderr
+    assert "(2 final)" in result.stdout and ".replay" not in result.stderr
 
 
 def test_gradebook_refuses_bad_arguments():

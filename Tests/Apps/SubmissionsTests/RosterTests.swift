@@ -57,11 +57,12 @@ import Testing
 
   @Test(arguments: submitters) func findsSubmitter(path: String, id: String?) throws {
     let roster = try parse("id,name\n20001,Ann Lee\n20002,张伟\n20003,Bo Wu\n1,Bo Wu")
-    #expect(roster.submitter(ofPath: path).student?.id == id)
+    #expect(roster.submitter(of: SubmissionPath(path, allowsCanvas: true)).student?.id == id)
   }
 
   @Test func usesUserIDsFromACanvasRoster() throws {
     let roster = try parse("Student,ID,SIS User ID\n张伟,12,20001")
-    #expect(roster.submitter(ofPath: "_12_99_a.cast").student?.name == "张伟")
+    let path = SubmissionPath("_12_99_a.cast", allowsCanvas: true)
+    #expect(roster.submitter(of: path).student?.name == "张伟")
   }
 }

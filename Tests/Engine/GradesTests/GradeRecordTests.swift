@@ -46,6 +46,7 @@ private struct Term {
     var work = GradeRecord.Work(
       learner: student, attempts: attempts[student] ?? [], isHosted: false, decision: nil)
     work.upload = upload
+    work.uploaded = [0]
     return GradeRecord(try file(), work, now: now)
   }
 
@@ -216,10 +217,7 @@ private struct Dice {
   /// Once the work is over, files give the server's grade, and each file's row shows it.
   private func compareWithFiles(_ record: GradeRecord, _ term: Term, _ place: Comment) throws {
     let isOver = record.work.attempts.allSatisfy(\.isCompleted) && !record.canContinue
-    // Only a server notices that the work has changed since a decision.
-    guard isOver, !record.attempts.isEmpty,
-      !record.holds.contains(where: { $0.code == .outdatedDecision })
-    else { return }
+    guard isOver, !record.attempts.isEmpty else { return }
     let rows = try term.handedIn(record.work.learner).rows(in: .english)
     #expect(rows.count == record.attempts.count && rows.count(where: \.isCounted) == 1, place)
     for row in rows { #expect(row.summary?.tree == record.summary(in: .english).tree, place) }
@@ -236,6 +234,7 @@ private struct Dice {
       "learner": .string(decision.learner), "accept": .array(decision.accepted.map(Value.string)),
     ]
     entry["percent"] = decision.percent?.pointsTree
+    entry["basis"] = decision.basis.map(Value.string)
     var later = term
     later.decisions[decision.learner, default: []].append(entry)
     let settled = try later.records().first { $0.work.learner == record.work.learner }

@@ -48,11 +48,7 @@ struct GradeCommand: ParsableCommand {
       "要填写的 Canvas 作业（没有与作业 ID 或标题同名的列时使用）。",
       valueName: "name"))
   var column: String?
-  @Flag(
-    help: .localized(
-      "Leave other assignments out of a Canvas gradebook, so that importing it cannot change them.",
-      "在 Canvas 成绩册中去掉其他作业的列，以免导入时改动它们。"))
-  var onlyColumn: Bool = false
+  @Flag var canvasColumns: CanvasColumns?
   @Option(
     help: .localized(
       "Fill in grades despite this flag, such as late. Can be repeated.",
@@ -88,6 +84,11 @@ struct GradeCommand: ParsableCommand {
       "Read {\"id\",\"transcript\"} lines from standard input and write a JSON row for each.",
       "从标准输入逐行读取 {\"id\",\"transcript\"}，每行输出一条 JSON 结果。"))
   var stream: Bool = false
+  @Flag(
+    help: .localized(
+      "Write each transcript in the paths as a line for --stream, without grading it.",
+      "把路径中的每份记录写成供 --stream 读取的一行，不评分。"))
+  var list: Bool = false
   @OptionGroup var replays: ReplayOptions
   @Option(help: .language) var lang: String?
   @Option(help: .lessons) var lessons: String?
@@ -110,6 +111,7 @@ struct GradeCommand: ParsableCommand {
 
   private mutating func grade() throws {
     try checkOptions()
+    if list { throw ExitError(status: GradeStream.list(paths)) }
     let factory = SessionFactory(lessons: lessons)
     if worker {
       var grader = Grader(factory: factory, passMark: pass, comparesScreens: detail)
@@ -134,17 +136,12 @@ struct GradeCommand: ParsableCommand {
     if titles || gradebook != nil || cache != nil { options.append("--titles") }
     if detail { options.append("--detail") }
     let pool: WorkerPool = replays.pool(lessons: factory.folder, assignment: text, options: options)
-    if stream {
-      if let assignment { warnAboutEntries(in: file, at: assignment, classRoster) }
-      var requests = GradeStream(pool: pool, assignment: file, classRoster: classRoster?.roster)
-      throw ExitError(status: try requests.run(assignmentPath: assignment))
-    }
     let destination = try ReportDestination(
       path: format == .html ? nil : output,
       inputs: paths + [assignment, roster, gradebook].compactMap { $0 })
     let names: [String?] = [file?.id, file?.title?.english, file?.title?.chinese]
     var sheet: GradeSheet? = try readSheet(for: names, in: nil)
-    sheet?.omitsOtherAssignments = onlyColumn
+    sheet?.omitsOtherAssignments = canvasColumns != .noOnlyColumn
     let aliases: Roster? = sheet == nil ? nil : classRoster?.roster
     let explicitRoster: Roster? = try roster.map(readRoster)
     if explicitRoster != nil || sheet != nil {
@@ -155,6 +152,11 @@ struct GradeCommand: ParsableCommand {
     grades.accepted = accept
     grades.statuses = PlatformStatuses(
       sheet: sheet, roster: explicitRoster, classRoster: classRoster?.roster)
+    if stream {
+      if let assignment { warnAboutEntries(in: file, at: assignment, classRoster) }
+      var requests = GradeStream(pool: pool, into: grades)
+      throw ExitError(status: try requests.run(assignmentPath: assignment))
+    }
     let folder = format == .html ? try output.map(ReportFolder.init) : nil
     let namedClass = NamedClass(assignment: assignment, paths: paths)
     let hosted = HostedWork(
@@ -202,9 +204,12 @@ struct GradeCommand: ParsableCommand {
       Output.message(filled.summary)
       throw ExitError(status: filled.exitCode)
     }
-    if let folder { try folder.writeIndex(of: grades, file, in: namedClass, course: factory) }
-    throw ExitError(
-      status: try showSummary(grades, factory, play: play) ?? report(grades, to: destination))
+    if let status = try showSummary(grades, factory, play: play) { throw ExitError(status: status) }
+    let note: String? = try folder?.writeIndex(of: grades, file, in: namedClass, course: factory)
+    let status: Int32 = try grades.report(
+      format, isDetailed: detail, note: note ?? "",
+      fitsTerminal: format == .html || format == .text && output == nil, to: destination)
+    throw ExitError(status: status)
   }
 
   private func warnAboutEntries(in file: AssignmentFile?, at path: String, _ roster: ClassRoster?) {
@@ -269,12 +274,17 @@ struct GradeCommand: ParsableCommand {
     _ = try Languages.chosen(lang)
     if lessons != nil { _ = try CourseFiles.folder(lessons) }
     try replays.check()
-    if stream, !paths.isEmpty || roster != nil || output != nil || ![.text, .json].contains(format)
-    {
+    if stream, !paths.isEmpty || output != nil || ![.text, .json].contains(format) {
       throw ExitError(
         Text(
-          "--stream cannot be combined with paths, --roster, --output or --format",
-          "--stream 不能与路径、--roster、--output 或 --format 同时使用"))
+          "--stream cannot be combined with paths, --output or --format",
+          "--stream 不能与路径、--output 或 --format 同时使用"))
+    }
+    if list, stream || output != nil || gradebook != nil || format != .text {
+      throw ExitError(
+        Text(
+          "--list cannot be combined with --stream, --output, --gradebook or --format",
+          "--list 不能与 --stream、--output、--gradebook 或 --format 同时使用"))
     }
     if gradebook != nil, stream || format != .text {
       throw ExitError(
@@ -284,7 +294,8 @@ struct GradeCommand: ParsableCommand {
     }
     let sheetFlags: [(name: String, isGiven: Bool)] = [
       ("--column", column != nil), ("--accept", !accept.isEmpty), ("--replace", replace != nil),
-      ("--only-column", onlyColumn),
+      ("--only-column", canvasColumns == .onlyColumn),
+      ("--no-only-column", canvasColumns == .noOnlyColumn),
     ]
     if let flag = sheetFlags.first(where: \.isGiven)?.name, gradebook == nil {
       throw ExitError(Text("\(flag) needs --gradebook", "\(flag) 需要与 --gradebook 一起使用"))
@@ -321,39 +332,20 @@ struct GradeCommand: ParsableCommand {
   private func readRoster(_ path: String) throws -> Roster {
     try Roster(file: path, encoding: encoding)
   }
+}
 
-  /// Returns the highest exit code of all rows.
-  private func report(_ gradebook: Gradebook, to destination: ReportDestination) throws -> Int32 {
-    var report = GradeReport(format, language: CLIMessages.language, isDetailed: detail)
-    let write = { (text: String) in
-      try destination.write(
-        format == .html || format == .text && output == nil ? CLIMessages.fitted(text) : text)
-    }
-    var exitCode: Int32 = 0
-    var learners: Set<String> = []
-    // Held grades are listed on standard error, except for a text report, which shows them under
-    // each grade, and the formats that programs read.
-    let listsHeldGrades: Bool = [.csv, .csvExcel, .markdown, .html].contains(format)
-    var held: [String] = []
-    try write(report.opening)
-    try gradebook.read { grade, _ in
-      exitCode = max(exitCode, grade.exitStatus)
-      if format == .gradescope, !grade.learner.isEmpty, learners.insert(grade.learner).inserted,
-        learners.count == 2
-      {
-        GradeCollector.warn(
-          grade.file,
-          localized(
-            "a second learner; a Gradescope report has one score, so grade each student separately",
-            "出现了第二位学习者；Gradescope 报告只有一个总分，请为每位学生分别评分"))
-      }
-      if listsHeldGrades { held += grade.heldLines(in: CLIMessages.language) }
-      try write(report.entry(grade))
-    }
-    try write(report.closing)
-    try destination.finish()
-    Output.message(held.map { $0 + "\n" }.joined())
-    return exitCode
+/// Which assignments a filled Canvas gradebook has.
+enum CanvasColumns: EnumerableFlag {
+  case onlyColumn, noOnlyColumn
+
+  static func help(for value: CanvasColumns) -> ArgumentHelp? {
+    value == .onlyColumn
+      ? .localized(
+        "Leave other assignments out of a Canvas gradebook, as by default.",
+        "在 Canvas 成绩册中去掉其他作业的列（默认如此）。")
+      : .localized(
+        "Write a Canvas gradebook's other assignments too. Importing it undoes later changes to them.",
+        "同时写出 Canvas 成绩册中的其他作业。导入后，此后对它们的改动会被撤销。")
   }
 }
 

@@ -44,6 +44,7 @@ struct StartCommand: ParsableCommand {
     let factory = SessionFactory(lessons: lessons)
     let file = try AssignmentFile(
       AssignmentFile.text(at: assignment), path: assignment, factory, isGrading: false)
+    try refusePlaceholder(for: file)
     guard !fresh || file.mode == "lesson" || file.window(for: learner).attempts != 1 else {
       throw ExitError(Text("this assignment has only one attempt", "这份作业只有 1 次作答机会"))
     }
@@ -77,6 +78,14 @@ struct StartCommand: ParsableCommand {
       NestedCommand.run(["learn", next] + driver.courseOptions, driver.session.language)
     }
     if !hasPassed { throw ExitError(status: 1) }
+  }
+
+  /// Refuses the word that the guides print for the ID, unless it only resumes work under that word.
+  private func refusePlaceholder(for file: AssignmentFile) throws {
+    guard ["STUDENT_ID", "学号"].contains(learner.uppercased()) else { return }
+    if !fresh, Disk.isFolder(ProgressFiles(learner: learner, assignment: file).folder) { return }
+    throw ExitError(
+      Text("replace \(learner) with your own student ID", "请把“\(learner)”换成你自己的学号"))
   }
 
   @MainActor private func run(

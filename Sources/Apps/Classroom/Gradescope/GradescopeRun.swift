@@ -79,6 +79,7 @@ package struct GradescopeRun {
     }
     if let due = extendedDueDate { file.extend(uploaders.flatMap(\.self), until: due) }
     let gradebook = Gradebook(roster: nil, assignment: file)
+    gradebook.isGradedAlone = true
     gradebook.upload = upload
     gradebook.list.uploaders = uploaders.flatMap(\.self)
     // The workers bound the time and memory that a submission can use.

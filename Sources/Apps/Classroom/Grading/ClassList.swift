@@ -39,29 +39,40 @@ struct ClassList {
     self.enrollment = enrollment
   }
 
-  func submitter(ofPath path: String) -> Roster.Submitter {
-    roster?.submitter(ofPath: path, requiresNumber: isGradebook) ?? .unnamed
+  func submitter(of path: SubmissionPath) -> Roster.Submitter {
+    roster?.submitter(of: path, requiresNumber: isGradebook) ?? .unnamed
   }
 
   /// Sets the grade's student, and flags any doubt about them.
   ///
-  /// - Parameter path: the file's path in its collection; nil if a class server recorded the ID.
-  mutating func identify(_ grade: inout Grade, path: String?) {
-    let submitter: Roster.Submitter? = path.map(submitter(ofPath:))
+  /// - Parameter path: nil if a class server recorded the ID.
+  mutating func identify(_ grade: inout Grade, path: SubmissionPath?) {
+    let submitter: Roster.Submitter? = path.map(submitter(of:))
+    grade.name = path?.participant?.name ?? grade.name
     let authors: [Roster.Student] = authors(id: grade.learner)
     // If the ID is ambiguous, the platform's record of the submitter can settle it.
     let author: Roster.Student? = authors.first { authors.count == 1 || $0 == submitter?.student }
     if let student = submitter?.student ?? author {
       grade.student = student.id
-      grade.name = student.name
+      if !student.name.isEmpty { grade.name = student.name }
       recordedIDs[student.id, default: []].insert(grade.learner)
     }
     submittersByLearner[Roster.canonical(id: grade.learner), default: []].insert(grade.student)
     guard grade.status != .unreadable else { return }
     checkUploader(of: &grade)
     guard let roster else { return }
-    if let path, let submitter { check(submitter, at: path, against: author, &grade) }
+    if let path, let submitter { check(submitter, at: path.text, against: author, &grade) }
     if author == nil { flagUnlisted(&grade, candidates: authors, in: roster) }
+  }
+
+  /// Who handed in a file, if its path says so.
+  func sender(of grade: Grade, at path: SubmissionPath) -> Sender? {
+    // An autograder gets the files of one upload, whose names the student chose.
+    guard uploaders == nil else { return nil }
+    if let student = submitter(of: path).student { return .listed(student.id) }
+    if let label = path.platformLabel { return .platform(label) }
+    guard roster == nil, let id = path.name(shapedLike: grade.learner) else { return nil }
+    return .named(id)
   }
 
   private func checkUploader(of grade: inout Grade) {
@@ -83,11 +94,12 @@ struct ClassList {
       grade.add(
         .wrongLearner, "handed in by \(student.id), but recorded by \(author.id)",
         "由 \(student.id) 提交，但记录属于 \(author.id)")
-    case .unknown:
+    case .candidates(let students):
+      guard let other = students.first, !students.contains(where: { $0 == author }) else { return }
       grade.add(
         .unknownSubmitter,
-        "submitter unknown: the name or number in the path matches no student on the roster, or several",
-        "提交者不明：路径中的姓名或编号在名单中不存在，或对应多名学生")
+        "submitter unknown: the path has the name of \(other.id), but the transcript has another ID",
+        "提交者不明：路径中是 \(other.id) 的姓名，但记录中是其他学号")
     case .unnamed:
       guard let author else {
         return grade.add(

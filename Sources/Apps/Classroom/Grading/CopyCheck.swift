@@ -23,7 +23,6 @@ struct CopyCheck {
     let learner: String
     let keys: [Key]
     let owner: Int
-    let isSubmitterKnown: Bool
     let work: String
     /// The entry's index in the `SimilarRuns` of its work.
     let run: Int
@@ -39,8 +38,7 @@ struct CopyCheck {
   /// - Parameters:
   ///   - author: the canonical form of the learner ID in the transcript.
   ///   - owner: a number shared by all files that count for one student.
-  ///   - isSubmitterKnown: false if anyone may have submitted the file.
-  mutating func add(_ grade: Grade, author: String, owner: Int, isSubmitterKnown: Bool) {
+  mutating func add(_ grade: Grade, author: String, owner: Int) {
     let work: String = grade.kind + " " + grade.lesson
     let keys: [Key] = Self.keys(of: grade, author: author)
     nearCopies.add(grade.inputs, student: author, work: work)
@@ -49,7 +47,7 @@ struct CopyCheck {
     entries.append(
       Entry(
         file: grade.file, learner: grade.learner, keys: keys, owner: owner,
-        isSubmitterKnown: isSubmitterKnown, work: work, run: run))
+        work: work, run: run))
     let position: Int = entries.count - 1
     for key in keys {
       guard var group = groups[key] else {
@@ -57,21 +55,16 @@ struct CopyCheck {
         continue
       }
       group.count += 1
-      if group.firstOther == nil, areUnrelated(group.first, position, sharing: key) {
+      if group.firstOther == nil, areUnrelated(group.first, position) {
         group.firstOther = position
       }
       groups[key] = group
     }
   }
 
-  /// Whether two entries that share a key may be different students' work. A student's own attempts
-  /// are not copies of each other. But an identical recording may be a classmate's submission,
-  /// unless the platform says who submitted both files.
-  private func areUnrelated(_ left: Int, _ right: Int, sharing key: Key) -> Bool {
-    guard left != right else { return false }
-    guard entries[left].owner == entries[right].owner else { return true }
-    guard case .recording = key else { return false }
-    return !entries[left].isSubmitterKnown || !entries[right].isSubmitterKnown
+  /// A student's own attempts are not copies of each other.
+  private func areUnrelated(_ left: Int, _ right: Int) -> Bool {
+    entries[left].owner != entries[right].owner
   }
 
   /// The flags of the submission that was added at a position, and the submission that it most
@@ -83,7 +76,7 @@ struct CopyCheck {
     var source: Int?
     for key in entry.keys {
       guard let group = groups[key] else { continue }
-      let isUnrelated: Bool = areUnrelated(group.first, position, sharing: key)
+      let isUnrelated: Bool = areUnrelated(group.first, position)
       guard let other = isUnrelated ? group.first : group.firstOther else { continue }
       let file: String = entries[other].file
       let others: Text =
@@ -133,8 +126,8 @@ struct CopyCheck {
         "重复：输入内容（包括输错的命令）与 \(others.chinese) 相同")
     case .learnerAndWork:
       Text(
-        "duplicate: \(learner) also recorded \(others.english), an extra attempt",
-        "重复：\(others.chinese) 也是 \(learner) 的记录，属于多次作答")
+        "duplicate: \(learner) also recorded \(others.english), which someone else handed in",
+        "重复：\(others.chinese) 也是 \(learner) 的记录，但由他人提交")
     }
   }
 }

@@ -29,10 +29,12 @@ package struct FilledSheet {
     let flags: [GradeFlag.Code]
     let reasons: [String]
     let feedback: String?
-    /// The penalty, extension or decision behind a final grade.
+    /// The penalty, extension, decision or unfinished work behind a final grade.
     let exception: String?
     /// The lines that tell the teacher how to settle a held grade.
     let suggestion: [String]
+    /// See `GradeRecord.Work.advice`.
+    let advice: String?
 
     init(_ row: Grade, _ record: GradeRecord) {
       let language: Language = CLIMessages.language
@@ -45,6 +47,7 @@ package struct FilledSheet {
       grade = record.points
       isDecided = record.isDecided || record.state == .excused
       exception = record.exception?[language]
+      advice = record.work.advice.map { row.file + localized(": ", "：") + $0[language] }
       suggestion = row.summary?.suggestion ?? []
       let holds: [GradeFlag] =
         row.flags.filter { [.missing, .inProgress, .notGraded].contains($0.code) }
@@ -124,14 +127,12 @@ package struct FilledSheet {
     for work in works[""] ?? [] {
       let state: String = localized("belongs to no student in the gradebook", "无法对应到成绩册中的某一名学生")
       let reasons: [String] = reasons(toHold: [work])
-      let advice: String = localized(
-        "To count it, rename the file to the student's ID, and grade again.",
-        "要计入成绩，请把文件改名为该学生的学号，然后重新评分。")
-      let isRenamable: Bool = work.flags.contains(.submitterNotChecked)
-      list(work.file, state, details: reasons + (isRenamable ? [advice] : []))
+      list(work.file, state, details: reasons + work.suggestion)
       let name: String = work.learner.isEmpty ? work.file : work.learner
       addBlank(nil, name: name, reasons: [state] + reasons, flags: [], work)
     }
+    lines += gradebook.severalFiles
+    pageLines += gradebook.severalFiles
     for (id, problem) in try gradebook.unmatchedEntries + gradebook.unappliedExceptions() {
       list(id, problem[CLIMessages.language], details: [])
       pageLines.append(lines[lines.count - 1])
@@ -196,7 +197,7 @@ package struct FilledSheet {
   private mutating func fill(_ student: Roster.Student, _ works: [Work], id: String?) {
     let entry: GradeSheet.Entry = sheet.entry(for: student)
     let label: String = student.name.isEmpty ? student.id : "\(student.id) \(student.name)"
-    let isDecided: Bool = works.allSatisfy(\.isDecided)
+    let isDecided: Bool = works.allSatisfy { $0.isDecided && $0.grade == works[0].grade }
     let reasons: [String] = isDecided ? [] : reasons(toHold: works)
     let isAbsent: Bool = works.allSatisfy { [.missing, .notStarted].contains($0.state) }
     let scaled = { [sheet] (points: Points) -> String in
@@ -271,7 +272,8 @@ package struct FilledSheet {
       }
       list(label, localized("needs a decision", "需要你决定") + (worth ?? ""), details: reasons)
     }
-    if works.count == 1 { lines += works[0].suggestion.map { "  " + $0 } }
+    let advice: [String] = works.count == 1 ? works[0].suggestion : works.compactMap(\.advice)
+    lines += advice.map { "  " + $0 }
     addBlank(
       id, name: student.name.isEmpty ? student.id : student.name,
       reasons: reasons, flags: works.flatMap(\.flags), work)

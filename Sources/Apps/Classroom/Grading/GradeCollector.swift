@@ -12,7 +12,10 @@ package final class GradeCollector {
   private let gradebook: Gradebook
   private let pool: WorkerPool
   private let destination: ReportDestination
+  private let handIns = HandIns()
   private var hosted: HostedWork
+  /// The paths that were passed to `grade`.
+  private var arguments: Set<String> = []
   private var progress = Progress(profile: .current())
   package var assignment: AssignmentFile?
   package var passMark: PassMark?
@@ -37,10 +40,10 @@ package final class GradeCollector {
 
   package func collect(_ paths: [String]) throws {
     defer { progress.finish() }
-    let arguments = Set(paths)
+    arguments = Set(paths)
     // Only list a class server's files, because most belong to other assignments or have a cached
     // result.
-    let reader = SubmissionReader(paths: paths) { [namedClass = hosted.namedClass] in
+    let reader = SubmissionReader(paths: paths) { [arguments, namedClass = hosted.namedClass] in
       arguments.contains($0) || namedClass.stateFolder(containing: $0) == nil
     }
     // A student with two sign-ins has two folders, whose attempts are merged into one group.
@@ -70,6 +73,8 @@ package final class GradeCollector {
         }
       }
     }
+    try pool.finish()
+    try handIns.add(to: gradebook)
     for group in groups { try add(group.files, group.assignment, foundAt: group.path) }
     try pool.finish()
     gradebook.signedIn = hosted.learners
@@ -81,12 +86,13 @@ package final class GradeCollector {
     let add = { [name = submission.pathInCollection] (result: Grade) in
       var grade: Grade = stateFolder == nil ? result : result.trustingRecord
       if !self.keepsOutlines { grade.outline = nil }
-      try self.gradebook.add([grade], path: name, assignment: self.gradebook.assignment)
+      try self.handIns.append(grade, path: name)
       self.report(grade)
     }
     switch submission.content {
     case .transcript(let bytes):
       try destination.protect(path)
+      if arguments == [path] { gradebook.isGradedAlone = true }
       let text = String(decoding: bytes, as: UTF8.self)
       try pool.submit(
         text, file: path, stateFolder: stateFolder,
@@ -96,7 +102,7 @@ package final class GradeCollector {
       try pool.submit(
         Grade(path, status: .unreadable, problem: reason[CLIMessages.language]), completion: add)
     case .skipped(let reason):
-      gradebook.skip(submission)
+      handIns.skip(submission)
       progress.finish()
       Self.warn(path, localized("skipped: ", "已跳过：") + reason[CLIMessages.language])
     }
@@ -142,9 +148,8 @@ package final class GradeCollector {
       progress.finish()
       Self.warn(grade.file, problem)
     }
-    progress.report(
-      localized("Graded \(gradebook.count): \(grade.file)", "已评 \(gradebook.count) 份：\(grade.file)")
-    )
+    let count: Int = max(handIns.count, gradebook.count)
+    progress.report(localized("Graded \(count): \(grade.file)", "已评 \(count) 份：\(grade.file)"))
   }
 
   package static func warn(_ path: String, _ message: String) {

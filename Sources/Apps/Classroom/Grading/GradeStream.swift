@@ -18,14 +18,38 @@ package struct GradeStream {
   private let pool: WorkerPool
   private let assignment: AssignmentFile?
   private let replayed: Gradebook
+  private let handIns = HandIns()
   private var replayedIDs: [Value] = []
   private let writer = RowWriter()
 
-  package init(pool: WorkerPool, assignment: AssignmentFile?, classRoster: Roster?) {
+  /// - Parameter gradebook: an empty one, for the replays that are sent back.
+  package init(pool: WorkerPool, into gradebook: Gradebook) {
     self.pool = pool
-    self.assignment = assignment
-    replayed = Gradebook(roster: nil, assignment: assignment)
-    replayed.statuses = PlatformStatuses(classRoster: classRoster)
+    assignment = gradebook.assignment
+    replayed = gradebook
+  }
+
+  /// Implements `grade --list`, which writes a request for the replay of each file that `grade`
+  /// would grade. Returns the exit code: 2 if a file was skipped.
+  package static func list(_ paths: [String]) -> Int32 {
+    var exitCode: Int32 = 0
+    let reader = SubmissionReader(paths: paths)
+    while let submission = reader.next() {
+      var request: Value = ["id": .string(submission.pathInCollection), "replayOnly": true]
+      switch submission.content {
+      case .transcript(let bytes):
+        request["transcript"] = .string(String(decoding: bytes, as: UTF8.self))
+      case .unreadable(let reason): request["problem"] = .string(reason[CLIMessages.language])
+      case .skipped where submission.isMetadata: continue
+      case .skipped(let reason):
+        GradeCollector.warn(
+          submission.path, localized("skipped: ", "已跳过：") + reason[CLIMessages.language])
+        exitCode = 2
+        continue
+      }
+      Output.write(request.json(escapingHTML: false) + "\n")
+    }
+    return exitCode
   }
 
   /// Returns the highest exit code of all rows.
@@ -46,9 +70,12 @@ package struct GradeStream {
       }
     }
     try pool.finish()
+    guard handIns.count > 0 else { return writer.exitCode }
+    try handIns.add(to: replayed)
     var ids: ArraySlice<Value> = replayedIDs[...]
     try replayed.read { row, _ in writer.write(row, id: ids.popFirst() ?? .null) }
-    if let path, replayed.count > 0 { try replayed.warn(path: path, isWholeClass: true) }
+    if let path { try replayed.warn(path: path, isWholeClass: true) }
+    Output.message(replayed.severalFiles.map { $0 + "\n" }.joined())
     return writer.exitCode
   }
 
@@ -57,13 +84,14 @@ package struct GradeStream {
     let file: String = id.string ?? (id.isNull ? "" : id.json())
     if request["transcript"] == nil, let grade = request["replay"].flatMap(Grade.init) {
       replayedIDs.append(id)
-      return try replayed.add([grade], path: file, assignment: assignment)
+      return try handIns.append(grade, path: file)
     }
     let isReplayOnly: Bool = request["replayOnly"] == true
     let respond = { [assignment, writer] (result: Grade) in
       if isReplayOnly { return writer.write(["id": id, "replay": result.workerTree]) }
       let alone = Gradebook(roster: nil, assignment: assignment)
-      try alone.add([result], path: "", assignment: assignment)
+      alone.isGradedAlone = true
+      try alone.add([result], path: SubmissionPath("", allowsCanvas: false), assignment: assignment)
       try alone.read { row, _ in writer.write(row, id: id) }
     }
     guard let transcript = request["transcript"]?.string else {
@@ -71,7 +99,8 @@ package struct GradeStream {
       let problem: String = localized(
         "standard input, line \(lineNumber): expected a JSON object with \"id\" and \"transcript\", of at most \(limit) MiB",
         "标准输入第 \(lineNumber) 行：应为含有 \"id\" 和 \"transcript\" 的 JSON 对象，且不超过 \(limit) MiB")
-      let unreadable = Grade(file, status: .unreadable, problem: problem)
+      let unreadable = Grade(
+        file, status: .unreadable, problem: request["problem"]?.string ?? problem)
       return try pool.submit(unreadable, completion: respond)
     }
     let window: StudentWindow? = assignment?.window(of: SessionStart(heading: transcript))

@@ -8,9 +8,9 @@ import TranscriptFormat
 
 /// Reports the students who have no graded work, and any practice or skipped files that they have.
 extension Gradebook {
-  func skip(_ submission: Submission) {
-    guard let student = list.submitter(ofPath: submission.pathInCollection).student else { return }
-    skipped[student.id] = submission.path
+  func skip(_ file: String, at path: SubmissionPath) {
+    guard let student = list.submitter(of: path).student else { return }
+    skipped[student.id] = file
   }
 
   func addPractice(_ transcript: Transcript, path: String) {

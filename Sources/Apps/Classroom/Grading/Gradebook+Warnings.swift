@@ -3,7 +3,7 @@ import Assignments
 import Grades
 import Messages
 
-/// Warnings about the teacher's decisions, accommodations and credit that have no effect.
+/// Warnings about several files, and about decisions, accommodations and credit without effect.
 extension Gradebook {
   /// The assignment's decisions whose ID matches no student in the class.
   package var unmatchedDecisions: [Decision] {
@@ -49,6 +49,20 @@ extension Gradebook {
       problems.append((row.learner, problem))
     }
     return problems
+  }
+
+  /// A line for each student who has several files, because one may have a classmate's mistyped ID.
+  package var severalFiles: [String] {
+    portfolios.all.filter { $0.files.count + min(1, $0.hosted.count) > 1 }.map { portfolio in
+      let server: [String] =
+        portfolio.hosted.isEmpty ? [] : [localized("the class server's work", "班级服务器上的作答")]
+      let names: [String] = portfolio.files.map(\.name) + server
+      let list: String = names.joined(separator: localized(", ", "、"))
+      return localized(
+        "\(portfolio.label): \(names.count) files count as this student's: \(list)",
+        "\(portfolio.label)：有 \(names.count) 个文件计为该学生的作答：\(list)"
+      ).inOneLine
+    }
   }
 
   /// Prints `unmatchedEntries` and `unappliedExceptions` as warnings.

@@ -13,17 +13,6 @@ import TranscriptFormat
 /// `ClassList` decides whose work each transcript is, and `CopyCheck` flags possible copies. Call
 /// `read` only after all work has been added, because a row's flags depend on the whole class.
 package final class Gradebook {
-  /// One student's attempts at one piece of work, by their positions in the spool.
-  private struct Portfolio {
-    let assignment: AssignmentFile?
-    /// The attempts that were submitted as files.
-    var files: [Int] = []
-    /// The attempts that a class server recorded.
-    var hosted: [Int] = []
-    /// What the learning platform says about the submission.
-    var upload: Upload?
-  }
-
   var now: Int64 = SystemClock.unixTime
   /// Flags that the teacher accepts for everyone.
   package var accepted: [String] = []
@@ -32,6 +21,8 @@ package final class Gradebook {
   var formerAssignments: [String: String] = [:]
   /// The upload time and status to use when no worksheet gives one, as with Gradescope.
   var upload: Upload?
+  /// See `GradeRecord.Work.isGradedAlone`.
+  var isGradedAlone: Bool = false
   var list: ClassList
   let assignment: AssignmentFile?
   /// The IDs in `fullCredit` that no attempt has had so far.
@@ -46,9 +37,7 @@ package final class Gradebook {
 
   private let spool = GradeSpool()
   private var copies = CopyCheck()
-  private var portfolios: [Portfolio] = []
-  /// By student and work.
-  private var portfolioIndices: [[String]: Int] = [:]
+  private(set) var portfolios = Portfolios()
   /// The portfolio of each row. A row is a file, or all of a student's work on a class server.
   private var rows: [Int] = []
   /// Row indices, by the spool position of the row's `comparedAttempt`.
@@ -74,8 +63,8 @@ package final class Gradebook {
   ///
   /// - Parameters:
   ///   - attempts: one file, or all of a student's attempts on a class server, oldest first.
-  ///   - path: the file's path in its collection; nil for a class server.
-  func add(_ attempts: [Grade], path: String?, assignment: AssignmentFile?) throws {
+  ///   - path: nil for a class server.
+  func add(_ attempts: [Grade], path: SubmissionPath?, assignment: AssignmentFile?) throws {
     guard let compared = Self.comparedAttempt(attempts) else { return }
     var attempts: [Grade] = attempts
     for index in attempts.indices { list.identify(&attempts[index], path: path) }
@@ -83,17 +72,14 @@ package final class Gradebook {
     let entry: GradeSheet.Entry? = statuses.entry(for: grade, path: path)
     if entry == nil, statuses.hasException(for: grade) { ignoredStatuses.insert(grade.learner) }
 
-    let index: Int = portfolioIndex(of: grade, isHosted: path == nil, assignment)
+    let index: Int = portfolioIndex(of: grade, at: path, assignment)
     let statements: [Upload] = [
       entry?.status.map(Upload.init(moodle:)), path.flatMap { upload ?? Upload(canvasPath: $0) },
       portfolios[index].upload,
     ].compactMap(\.self)
     // Canvas marks each file, and one late file makes the submission late.
     portfolios[index].upload = statements.first(where: \.isLate) ?? statements.first
-    let isSubmitterKnown: Bool =
-      list.uploaders != nil || path.flatMap { list.submitter(ofPath: $0).student } != nil
-    copies.add(
-      grade, author: list.authorID(of: grade), owner: index, isSubmitterKnown: isSubmitterKnown)
+    copies.add(grade, author: list.authorID(of: grade), owner: index)
     rowIndices[spool.count + compared] = rows.count
     rows.append(index)
 
@@ -102,14 +88,16 @@ package final class Gradebook {
       attempt.name = grade.name
       for flag in entry?.flags ?? [] { attempt.add(flag) }
       if !unusedCredit.isEmpty { unusedCredit.subtract(attempt.items.map(\.id)) }
-      if path == nil {
+      guard let path else {
         portfolios[index].hosted.append(spool.count)
         spool.keep(attempt)
-      } else {
-        attempt.inputs = InputProfile()
-        portfolios[index].files.append(spool.count)
-        try spool.append(attempt)
+        continue
       }
+      attempt.inputs = InputProfile()
+      let isUploaded: Bool = upload != nil || statuses.isInDownload(path, of: grade)
+      portfolios[index].files.append(
+        Portfolio.File(position: spool.count, name: attempt.file, isUploaded: isUploaded))
+      try spool.append(attempt)
     }
   }
 
@@ -124,26 +112,38 @@ package final class Gradebook {
   }
 
   /// Finds the student's portfolio, or starts one.
-  private func portfolioIndex(of grade: Grade, isHosted: Bool, _ assignment: AssignmentFile?) -> Int
-  {
-    let key: [String]? = portfolioKey(of: grade, assignment)
-    if let index = key.flatMap({ portfolioIndices[$0] }),
-      !isHosted || portfolios[index].hosted.isEmpty
-    {
-      return index
+  private func portfolioIndex(
+    of grade: Grade, at path: SubmissionPath?, _ assignment: AssignmentFile?
+  ) -> Int {
+    let names: [String] = [assignment?.id ?? "", grade.assignment, grade.lesson]
+    let new = Portfolio(
+      assignment: assignment, work: names.first { !$0.isEmpty } ?? "", owner: owner(of: grade),
+      sender: path.flatMap { list.sender(of: grade, at: $0) })
+    let index: Int = portfolios.index(for: new, isHosted: path == nil)
+    if new.owner != nil || portfolios[index].owner == nil {
+      portfolios[index].label = grade.studentLabel
+      portfolios[index].advice = path.flatMap { advice(about: grade, at: $0) }
     }
-    if let key { portfolioIndices[key] = portfolios.count }
-    portfolios.append(Portfolio(assignment: assignment))
-    return portfolios.count - 1
+    return index
   }
 
-  /// Nil for a transcript that stands alone, because its student or its work is unknown.
-  private func portfolioKey(of grade: Grade, _ assignment: AssignmentFile?) -> [String]? {
-    let names: [String] = [assignment?.id ?? "", grade.assignment, grade.lesson]
-    guard let work = names.first(where: { !$0.isEmpty }) else { return nil }
-    if !grade.student.isEmpty { return [work, "student", grade.student] }
+  /// Nil if the student is unknown.
+  private func owner(of grade: Grade) -> String? {
+    if !grade.student.isEmpty { return "student " + grade.student }
     if grade.learner.isEmpty || list.authors(id: grade.learner).count > 1 { return nil }
-    return [work, "learner", list.authorID(of: grade)]
+    return "learner " + list.authorID(of: grade)
+  }
+
+  /// Nil unless the file counts for nobody on the roster.
+  private func advice(about grade: Grade, at path: SubmissionPath) -> Text? {
+    guard list.roster != nil, grade.student.isEmpty else { return nil }
+    return path.participant == nil
+      ? Text(
+        "To count it, rename the file to the student's ID, and grade again.",
+        "要计入成绩，请把文件改名为该学生的学号，然后重新评分。")
+      : Text(
+        "To count it, rename its folder to the student's ID, and grade again.",
+        "要计入成绩，请把它所在的目录改名为该学生的学号，然后重新评分。")
   }
 
   /// Calls `body` with each row and its student's record, in the order of the files, and then for
@@ -155,11 +155,9 @@ package final class Gradebook {
     var waiting: [Int: (row: Grade, record: GradeRecord)] = [:]
     for (index, portfolio) in rows.enumerated() {
       if waiting[index] == nil {
-        let (record, indices): (GradeRecord, [Int]) = try record(
+        let (record, rows): (GradeRecord, [Int: Grade]) = try record(
           of: portfolios[portfolio], unmatched: unmatched)
-        for (index, row) in zip(indices, record.rows(in: CLIMessages.language)) {
-          waiting[index] = (row, record)
-        }
+        for (index, row) in rows { waiting[index] = (row, record) }
       }
       guard let (row, record) = waiting.removeValue(forKey: index) else { continue }
       try body(row, record)
@@ -174,17 +172,14 @@ package final class Gradebook {
     }
   }
 
-  /// Returns the record, and the index of each of its rows.
-  private func record(of portfolio: Portfolio, unmatched: [Decision]) throws -> (GradeRecord, [Int])
-  {
-    let files: [(position: Int, grade: Grade)] = try portfolio.files.map {
-      ($0, try attempt(at: $0))
-    }
-    .sorted { $0.grade.chronology < $1.grade.chronology }
+  /// Returns the record, and its rows by their indices.
+  private func record(of portfolio: Portfolio, unmatched: [Decision]) throws -> (
+    GradeRecord, [Int: Grade]
+  ) {
+    let files: [Copies] = try distinctFiles(in: portfolio)
     var hosted: [Grade] = try portfolio.hosted.map(attempt)
     let resemblance: Grade.Resemblance? = hosted.compactMap(\.resemblance).first
     for index in hosted.indices { hosted[index].resemblance = resemblance }
-    let indices: [Int] = (files.map(\.position) + portfolio.hosted).compactMap { rowIndices[$0] }
 
     let attempts: [Grade] = files.map(\.grade) + hosted
     let student: Roster.Student? = attempts.first { !$0.student.isEmpty }.map {
@@ -194,12 +189,71 @@ package final class Gradebook {
       attempts, of: student, isHosted: !hosted.isEmpty, portfolio.assignment)
     work.fileCount = files.count
     work.upload = portfolio.upload
-    let record = GradeRecord(portfolio.assignment, work, now: now)
-    guard let flag = record.doubt(from: unmatched) else { return (record, indices) }
-    // Put the flag on the attempts, because a student's own server sees only the flags that they
-    // carry.
-    for index in work.attempts.indices { work.attempts[index].add(flag) }
-    return (GradeRecord(portfolio.assignment, work, now: now), indices)
+    work.uploaded = Set(files.indices.filter { files[$0].files.contains(where: \.isUploaded) })
+    addDoubts(about: portfolio, to: &work)
+    var record = GradeRecord(portfolio.assignment, work, now: now)
+    if let flag = record.doubt(from: unmatched) {
+      // Put the flag on the attempts, because a student's own server sees only the flags that they
+      // carry.
+      for index in work.attempts.indices { work.attempts[index].add(flag) }
+      record = GradeRecord(portfolio.assignment, work, now: now)
+    }
+
+    let attemptRows: [Grade] = record.rows(in: CLIMessages.language)
+    var rows: [Int: Grade] = [:]
+    for (copies, row) in zip(files, attemptRows) {
+      for (number, file) in copies.files.enumerated() {
+        guard let index = rowIndices[file.position] else { continue }
+        rows[index] =
+          number == 0
+          ? row : try row.copy(for: spool.grade(at: file.position), in: CLIMessages.language)
+      }
+    }
+    for index in portfolio.hosted.compactMap({ rowIndices[$0] }) { rows[index] = attemptRows.last }
+    return (record, rows)
+  }
+
+  /// One attempt, and every file that holds it.
+  private typealias Copies = (grade: Grade, files: [Portfolio.File])
+
+  /// The attempts among a student's files, oldest first.
+  private func distinctFiles(in portfolio: Portfolio) throws -> [Copies] {
+    var attempts: [Copies] = []
+    var indices: [[String]: Int] = [:]
+    for file in portfolio.files {
+      let grade: Grade = try attempt(at: file.position)
+      let recording: String = grade.fingerprints.recording
+      let key: [String] = [recording, grade.learner, grade.status.rawValue, grade.points.text]
+      if let index = indices[key], !recording.isEmpty {
+        attempts[index].files.append(file)
+        continue
+      }
+      indices[key] = attempts.count
+      attempts.append((grade, [file]))
+    }
+    return attempts.sorted { $0.grade.chronology < $1.grade.chronology }
+  }
+
+  /// Records what the rest of the class says about whose work this is.
+  private func addDoubts(about portfolio: Portfolio, to work: inout GradeRecord.Work) {
+    if let advice = portfolio.advice {
+      // A decision under the typed ID would reach nobody on the roster.
+      work.decisionID = nil
+      work.advice = advice
+      work.hasStudent = false
+    } else if portfolios.isShared(portfolio) {
+      work.sharingSender = portfolio.sender?.label
+      work.advice = Text(
+        "If the ID is mistyped, grade again with a --roster that has this student's name, or name the student's folder after their ID.",
+        "如果学号输错了，请用含有该学生姓名的 --roster 重新评分，或把该学生的目录改名为其学号。")
+    }
+    if portfolio.owner == nil, portfolio.sender == nil { work.hasStudent = false }
+    guard let other = portfolios.sibling(of: portfolio)?.files.first?.name else { return }
+    for index in work.attempts.indices {
+      work.attempts[index].add(
+        .submitterNotChecked, "the same submitter handed in \(other), which has another ID",
+        "同一提交者还提交了 \(other)，其中是另一个学号")
+    }
   }
 
   /// An attempt with the results of its comparison with the class.
@@ -228,6 +282,7 @@ package final class Gradebook {
       decision: assignment?.decision(forAnyOf: decisionIDs))
     work.decisionID = decisionID
     work.accepted = accepted
+    work.isGradedAlone = isGradedAlone
     return work
   }
 }

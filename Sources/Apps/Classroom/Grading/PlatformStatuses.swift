@@ -22,16 +22,23 @@ package struct PlatformStatuses {
     self.classRoster = classRoster.flatMap(worksheet)
   }
 
-  /// - Parameter path: the file's path in its collection; nil for work on a class server.
-  func entry(for grade: Grade, path: String?) -> GradeSheet.Entry? {
+  /// - Parameter path: nil for work on a class server.
+  func entry(for grade: Grade, path: SubmissionPath?) -> GradeSheet.Entry? {
     let student = Roster.Student(id: grade.student, name: grade.name)
     if let sheet, sheet.isMoodle { return sheet.entry(for: student) }
     // Moodle assigns new participant numbers for each assignment, so a match for the number in a
     // download's path shows that a worksheet is this assignment's.
-    if let participant = path.flatMap(LMSFileName.participant) {
+    if let participant = path?.participant?.number {
       return roster?.entry(participant: participant) ?? classRoster?.entry(participant: participant)
     }
     return roster?.entry(id: grade.student) ?? roster?.entry(id: grade.learner)
+  }
+
+  /// True if the file is in the Moodle folder that the student's `entry` is about.
+  func isInDownload(_ path: SubmissionPath, of grade: Grade) -> Bool {
+    guard let participant = path.participant?.number else { return false }
+    guard let sheet, sheet.isMoodle else { return entry(for: grade, path: path) != nil }
+    return sheet.roster.student(participant: participant)?.id == grade.student
   }
 
   /// True if a worksheet has a late upload, an extension or a draft for the student.

@@ -4,26 +4,26 @@ import Driver
 import Grades
 import Messages
 import Scoring
-import Terminal
 import Tree
 import Web
 
 extension ReportFolder {
-  /// Writes the class report, and the pages of the lessons to reteach.
+  /// Writes the class report, and the pages of the lessons to reteach. Returns the line that says so.
   package func writeIndex(
     of gradebook: Gradebook, _ assignment: AssignmentFile?, in namedClass: NamedClass,
     course: SessionFactory
-  )
-    throws
-  {
+  ) throws -> String {
     let language: Language = CLIMessages.language
     let classAssignments = ClassAssignments(course: course)
-    var report = ClassReport(language: language)
+    var report = ClassReport(language: language, byStudent: assignment != nil)
     var table = ReteachingTable()
     var factories: [String?: SessionFactory] = [:]
     try gradebook.read { grade, record in
-      report.add(grade)
-      if let page = grade.page { keep(page) }
+      let others: [Grade] =
+        grade.isCounted ? record.work.attempts.filter { $0.file != grade.file } : []
+      report.add(grade, others: others)
+      let shown: [Grade] = grade.isCounted || assignment == nil ? [grade] + others : []
+      for page in shown.compactMap(\.page) { keep(page) }
       guard grade.isCounted else { return }
       let state: String? = assignment == nil ? namedClass.stateFolder(containing: grade.file) : nil
       let factory: SessionFactory = classAssignments.factory(of: grade.assignment, near: state)
@@ -44,6 +44,6 @@ extension ReportFolder {
       return (title, pages[key] ?? nil)
     }
     try finish(index: ClassReportPage.html(data, language: language))
-    Output.write(localized("Wrote \(indexPath.inOneLine).\n", "已写入 \(indexPath.inOneLine)。\n"))
+    return localized("Wrote \(indexPath.inOneLine).\n", "已写入 \(indexPath.inOneLine)。\n")
   }
 }

@@ -18,8 +18,8 @@ extension Upload {
   }
 
   /// Nil unless Canvas named the file.
-  init?(canvasPath path: String) {
-    guard let isLate = LMSFileName.isMarkedLate(path) else { return nil }
+  init?(canvasPath path: SubmissionPath) {
+    guard let isLate = path.isMarkedLate else { return nil }
     let evidence: Text =
       isLate
       ? Text("Canvas marked the upload as LATE", "Canvas 将此文件标记为 LATE")

@@ -89,7 +89,7 @@ extension TeacherDesk {
       throw WebError.invalid("base64 must be Base64")
     }
     let name = String(try request.string("name").inOneLine.suffix(200))
-    var options: [String] = [data, "--assignment=" + path(of: entry.name), "--only-column"]
+    var options: [String] = [data, "--assignment=" + path(of: entry.name)]
     options.append("--jobs=\(min(CurrentProcess.processorCount, 4))")
     if let lessons = settings.lessons { options.append("--lessons=" + lessons) }
     for name in ["column", "replace"] {

@@ -170,15 +170,15 @@ extension GradeFlag.Code {
     case .unknownSubmitter:
       FlagEntry(
         meaning: localized(
-          "The name or number in the file's path matches no student on the roster, or several.",
-          "文件路径中的姓名或编号与名单中的学生都不匹配，或匹配多名学生。"),
+          "The name in the file's path is that of other students than the one whose ID the transcript has.",
+          "文件路径中的姓名属于其他学生，与记录中的学号不符。"),
         action: localized("Correct the roster or the path, or set a percentage.", "更正名单或路径，或指定百分比。")
       )
     case .submitterNotChecked:
       FlagEntry(
         meaning: localized(
-          "The file's path names no submitter, and either it mentions another student or the transcript's ID is not on the roster.",
-          "文件路径没有指明提交者，并且路径提到了另一名学生，或记录中的学号不在名单中。"),
+          "The file's path names no submitter, and either it mentions another student or the transcript's ID is not on the roster. Or one submitter's files have different IDs.",
+          "文件路径没有指明提交者，并且路径提到了另一名学生，或记录中的学号不在名单中。也可能是同一提交者的文件带有不同的学号。"),
         action: localized(
           "Find out who handed in the file before you accept the flag.", "确认文件的提交者后再接受此标记。"))
     case .fast:
@@ -221,8 +221,8 @@ extension GradeFlag.Code {
           "The work or the deadline has changed since your decision, or two decisions contradict each other.",
           "作答或截止时间在你作出决定后有变化，或两项决定相互矛盾。"),
         action: localized(
-          "Decide again. Accept the flag to confirm a decision that has no `basis`. Remove one of two contradictory decisions.",
-          "请重新决定。没有 `basis` 的决定可通过接受此标记来确认；相互矛盾的决定须删除其一。"))
+          "Decide again, or paste one of the proposed lines. Remove one of two contradictory decisions.",
+          "请重新决定，或粘贴建议的其中一行；相互矛盾的决定须删除其一。"))
     case .inProgress:
       FlagEntry(
         meaning: localized(

@@ -23,15 +23,36 @@ extension GradeRecord {
   /// `DIGEST/DEADLINE/closed`. This is part of the file format.
   package var basis: String {
     [
-      Self.digest(of: work.attempts[...]), String(window?.scheduledDeadline?.unixSeconds ?? 0),
+      digest(ofFirst: attempts.count), String(window?.scheduledDeadline?.unixSeconds ?? 0),
       window?.isClosedEarly == true ? "closed" : "open",
     ].joined(separator: "/")
   }
 
-  private static func digest(of attempts: ArraySlice<Grade>) -> String {
-    let extents: [String] = attempts.map(\.history).filter { $0.workDone > 0 }
-      .map { "\($0.clock.start) \($0.workDone)" }
-    return String(SHA256.hex(of: extents.joined(separator: "\n")).prefix(8))
+  private func digest(ofFirst count: Int) -> String {
+    let extents: [String] = work.attempts.prefix(count).enumerated().compactMap { index, attempt in
+      let extent: String = "\(attempt.history.clock.start) \(attempt.history.workDone)"
+      // An intact file is other work than a damaged copy of it.
+      if index < work.fileCount, attempt.status != .verified {
+        return extent + " " + attempt.status.rawValue
+      }
+      return attempt.history.workDone > 0 ? extent : nil
+    }
+    let sender: [String] = [work.sharingSender].compactMap(\.self)
+    return String(SHA256.hex(of: (extents + sender).joined(separator: "\n")).prefix(8))
+  }
+
+  /// The student's decision about the work as it is now, or else the one that fits it best.
+  var closestDecision: Decision? {
+    guard let stored = work.decision else { return nil }
+    let current: String = basis
+    let entries: [Decision] = stored.allEntries
+    // Under an ID that several submitters typed, only a basis says whose work a decision is about.
+    if work.sharingSender != nil {
+      return Decision(merging: entries.filter { $0.basis == current })
+    }
+    if entries.contains(where: { $0.basis == current }) { return stored.about(current) }
+    let fitting: Decision? = entries.last { $0.basis != nil && change(since: $0) == nil }
+    return fitting?.basis.flatMap(stored.about) ?? stored
   }
 
   /// True if the work is unchanged since the decision, apart from later regular attempts that earn
@@ -48,7 +69,7 @@ extension GradeRecord {
         let limit: Int = decision.percent ?? best(attempts[..<count])
         guard count > 0, !isGranted(count), best(attempts[count...]) <= limit else { return false }
       }
-      if Self.digest(of: work.attempts[..<count])[...] == digest { return true }
+      if self.digest(ofFirst: count)[...] == digest { return true }
     }
     return false
   }
@@ -73,6 +94,8 @@ extension GradeRecord {
 
   /// Describes what has changed since the decision; nil if nothing has.
   private func change(since decision: Decision) -> Text? {
+    // The teacher may have seen other files, and another deadline, than a file's own grader does.
+    guard !work.isGradedAlone else { return nil }
     guard let stored = decision.basis?.split(separator: "/") else {
       return mayBeOutdated(decision)
         ? Text(
@@ -80,9 +103,7 @@ extension GradeRecord {
         : nil
     }
     let current: [Substring] = basis.split(separator: "/")
-    // A file that is graded alone may not be all of the student's work, so only work on a class
-    // server is compared.
-    if work.isHosted, !isCovered(by: decision, seen: stored.first) {
+    if !isCovered(by: decision, seen: stored.first) {
       return Text("the work has changed since", "此后作答有变化")
     }
     let isReopened: Bool = stored.last == "closed" && current.last != "closed"

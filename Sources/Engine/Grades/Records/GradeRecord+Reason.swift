@@ -64,11 +64,14 @@ extension GradeRecord {
   /// True if the grade is not simply the score of the attempt that counts.
   package var isAdjusted: Bool { isDecided || points?.percent != attempt?.grade.points.percent }
 
-  /// Explains why a final grade differs from what the replay and the class's deadline alone would
-  /// give; nil if it does not. Full credit that everyone gets is not an exception.
+  /// Explains a final grade that is not simply the score of work that was finished by the class's
+  /// deadline; nil for any other. Full credit that everyone gets is not an exception.
   package var exception: Text? {
     guard state == .final else { return nil }
     if isAdjusted || decision?.affectsGrade == true || attempt?.isLate == true { return reason }
+    if attempt?.grade.isCompleted == false || attempt?.grade.has(.unfinished) == true {
+      return reason
+    }
     guard let attempt, let standard = assignment?.schedule.deadline,
       attempt.finish > standard.unixSeconds
     else { return nil }

@@ -17,6 +17,8 @@ package struct GradeSummary: Hashable, Sendable {
   let comment: String
   /// True if a class server recorded the work. Reports leave it out.
   var isHosted: Bool = false
+  /// See `GradeRecord.Work.hasStudent`. Reports leave it out.
+  var hasStudent: Bool = true
   /// For the student: why the grade is not the sum of its items. Reports leave it out.
   var note: String?
   /// See `GradeRecord.suggestion`.
@@ -52,7 +54,7 @@ extension GradeRecord {
       state: state, percent: points?.percent,
       earned: isHidden ? nil : (earnedByUpload ?? earned)?.percent,
       attempt: counted.map { $0 + 1 }, reason: (forStudent ? studentReason : reason)[language],
-      comment: comment, isHosted: work.isHosted, note: note?[language])
+      comment: comment, isHosted: work.isHosted, hasStudent: work.hasStudent, note: note?[language])
   }
 
   /// Explains to the student why the grade is not the sum of its items; nil if there is no need.
@@ -158,5 +160,18 @@ extension GradeRecord {
     for index in row.items.indices where row.items[index].outcome != .passed {
       row.items[index].outcome = .open
     }
+  }
+}
+
+extension Grade {
+  /// The row of a second file that holds this row's attempt.
+  package func copy(for other: Grade, in language: Language) -> Grade {
+    var row: Grade = self
+    row.file = other.file
+    row.page = other.page
+    row.isCounted = false
+    row.add(.attempt, "the same attempt as \(file)", "与 \(file) 是同一次作答")
+    row.translate(to: language)
+    return row
   }
 }

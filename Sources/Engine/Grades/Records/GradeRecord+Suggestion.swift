@@ -7,18 +7,39 @@ import Tree
 // under `decisions` in the assignment file either accepts (waives) those flags or sets a
 // percentage. `settle` finds the flags to accept, if that is enough.
 extension GradeRecord {
-  /// For a held grade, pairs of lines: an instruction, and an entry for `decisions` that makes the
-  /// grade final. Empty for other grades. An entry merges with any existing decision for the student.
+  /// The lines that tell the teacher how to settle a held grade: any advice, and then pairs of an
+  /// instruction and an entry for `decisions`. An entry replaces those about earlier work.
   package func suggestion(in language: Language) -> [String] {
     let needsGrade: Bool = state == .held || state == .missing && hasNoInput
-    guard needsGrade, assignment != nil, work.decision?.contradiction == nil,
-      let id = work.decisionID
-    else { return [] }
+    let advice: [String] = work.advice.map { [$0[language]] } ?? []
+    guard needsGrade else { return work.hasStudent ? [] : advice }
+    guard assignment != nil, work.decision?.contradiction == nil, let id = work.decisionID
+    else { return advice }
     let scores: [(lead: Text, fields: String)] = Dispute.Side.allCases.compactMap(score)
+    let proposals: [(lead: Text, fields: String)] =
+      (scores.isEmpty ? [acceptance ?? percentage] : scores) + [confirmation].compactMap(\.self)
     let learner: String = Value.string(id).json(escapingHTML: false)
-    return (scores.isEmpty ? [acceptance ?? percentage] : scores).flatMap { lead, fields in
-      [lead[language], "- {learner: \(learner), \(fields)}"]
-    }
+    return advice
+      + proposals.flatMap { lead, fields in
+        [lead[language], "- {learner: \(learner), \(fields), basis: \(basis)}"]
+      }
+  }
+
+  /// The work with only those of its decisions that a new entry merges with.
+  private var redecided: Work {
+    var trial: Work = work
+    trial.decision = Decision(
+      merging: work.decision?.allEntries.filter { [nil, basis].contains($0.basis) } ?? [])
+    return trial
+  }
+
+  /// Proposes the percentage of a decision about earlier work again.
+  private var confirmation: (lead: Text, fields: String)? {
+    guard decision == nil, redecided.decision?.percent == nil, let percent = work.decision?.percent
+    else { return nil }
+    let lead = Text(
+      "To keep your \(percent.points)% instead, add this", "要维持 \(percent.points)% 的原决定，请改为加入")
+    return (lead, fields(percent: percent))
   }
 
   /// Proposes the grade that one side of a dispute earns, after any late penalty.
@@ -37,14 +58,14 @@ extension GradeRecord {
     return (lead, fields(percent: percent))
   }
 
-  private func fields(percent: Int) -> String {
-    let isOutdated: Bool = holds.contains { $0.code == .outdatedDecision }
-    return "percent: \(percent.points)" + (isOutdated ? ", accept: [outdated-decision]" : "")
-  }
+  private func fields(percent: Int) -> String { "percent: \(percent.points)" }
 
   private var acceptance: (lead: Text, fields: String)? {
-    guard let (accepted, percent) = settle(work) else { return nil }
-    let flags: String = accepted.dropFirst(work.accepted.count).joined(separator: ", ")
+    guard let (accepted, percent) = settle(redecided) else { return nil }
+    let added: [String] = Array(accepted.dropFirst(work.accepted.count))
+    // An entry has to decide something, even if it only replaces an outdated one.
+    let flags: String =
+      added.isEmpty ? GradeFlag.Code.outdatedDecision.rawValue : added.joined(separator: ", ")
     let lead = Text(
       "To accept the work at \(percent.points)%, add this under decisions: in the assignment",
       "要接受这份作答（\(percent.points)%），请在作业文件的 decisions: 下加入")

@@ -37,6 +37,16 @@ package struct GradeRecord: Sendable {
     /// Flags that are accepted in addition to the decision's.
     package var accepted: [String] = []
     package var upload: Upload?
+    /// The indices of the attempts that `upload` is about.
+    package var uploaded: Set<Int> = []
+    /// True if a file is graded without the student's other work, as on Gradescope.
+    package var isGradedAlone: Bool = false
+    /// Who handed in the files, if someone else's files have the same ID.
+    package var sharingSender: String?
+    /// False for files that count for nobody in the class.
+    package var hasStudent: Bool = true
+    /// How the teacher can correct whose work this is.
+    package var advice: Text?
     /// The ID of an assignment that no longer exists, under which the student did the same work.
     package var formerAssignment: String?
 
@@ -49,7 +59,7 @@ package struct GradeRecord: Sendable {
     }
   }
 
-  package let work: Work
+  package private(set) var work: Work
   package let attempts: [ScheduledAttempt]
   package private(set) var state: State = .missing
   /// The index of the attempt that counts.
@@ -78,18 +88,22 @@ package struct GradeRecord: Sendable {
     self.work = work
     self.now = now
     self.window = window
-    let isExtended: Bool = !work.isHosted && work.upload?.isWithinExtension == true
+    let extended: Set<Int> = work.upload?.isWithinExtension == true ? work.uploaded : []
     attempts = work.attempts.enumerated().map { index, attempt in
       ScheduledAttempt(
         attempt.givingFullCredit(for: assignment?.fullCredit ?? []), window,
-        deadline: isExtended ? nil : window?.schedule.deadline, isHosted: index >= work.fileCount)
+        deadline: extended.contains(index) ? nil : window?.schedule.deadline,
+        isHosted: index >= work.fileCount)
     }
     // The order matters: each property below is computed from those above it.
     attemptNumbers = work.attemptNumbers(at: assignment)
+    self.work.decision = closestDecision
     candidates = candidateAttempts
-    let contradiction: GradeFlag? = work.decision?.problem.map { GradeFlag(.outdatedDecision, $0) }
+    let contradiction: GradeFlag? = self.work.decision?.problem.map {
+      GradeFlag(.outdatedDecision, $0)
+    }
     let outdated: GradeFlag? = contradiction ?? outdatedDecision
-    decision = outdated == nil ? work.decision : nil
+    decision = outdated == nil ? self.work.decision : nil
     counted = bestAttempt
     continuation = possibleContinuation
     let late: GradeFlag? = attempt?.lateFlag(best: atDeadline)

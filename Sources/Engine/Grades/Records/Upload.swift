@@ -75,9 +75,10 @@ extension GradeRecord {
   /// True if the late policy gives another result for the upload than for the transcript.
   private var isDisputed: Bool {
     guard let upload = work.upload, let attempt, let penalty, penalty > 0 else { return false }
+    let isHosted: Bool = counted ?? 0 >= work.fileCount
     switch upload.timing {
     // A class server recorded the times itself, but does not know the platform's extensions.
-    case _ where upload.timing == .absent || upload.timing == .onTime && work.isHosted:
+    case _ where upload.timing == .absent || upload.timing == .onTime && isHosted:
       return upload.hasExtension && attempt.isLate
     // The platform's delay and the transcript's delay are measured from different deadlines.
     case .late where upload.hasExtension && extraTime == 0: return true

@@ -13,20 +13,28 @@ package struct ClassReport: Sendable {
   }
 
   private let language: Language
+  private let byStudent: Bool
   private var title: String = ""
   private var rows: [Value] = []
   private var groups: [Group] = []
   private var groupIndices: [[String]: Int] = [:]
 
-  package init(language: Language) { self.language = language }
+  /// - Parameter byStudent: true for one row for each student, instead of one for each file.
+  package init(language: Language, byStudent: Bool = false) {
+    self.language = language
+    self.byStudent = byStudent
+  }
 
-  package mutating func add(_ grade: Grade) {
+  /// - Parameter others: the student's other attempts.
+  package mutating func add(_ grade: Grade, others: [Grade] = []) {
+    if byStudent, !grade.isCounted { return }
+    let hasPassed: Bool? = byStudent ? grade.hasStudentPassed : grade.hasPassed
     let isReplayed = grade.outline != nil && grade.points.maximum > 0
     let notes: [String?] = [grade.pageProblem, grade.resemblance?.note[language]]
     var row: Value = [
       "id": text(grade.student.isEmpty ? grade.learner : grade.student), "name": text(grade.name),
       "file": text(grade.file), "status": .string(grade.status.rawValue),
-      "passed": grade.hasPassed.map(Value.bool) ?? .null, "credited": .bool(grade.isCredited),
+      "passed": hasPassed.map(Value.bool) ?? .null, "credited": .bool(grade.isCredited),
       "counted": .bool(grade.status != .modified && !grade.has(.solve)),
       "score": isReplayed ? grade.points.score.pointsTree : .null,
       "maximum": grade.points.maximum.pointsTree, "passMark": .int(Int64(grade.passMark.percent)),
@@ -38,6 +46,12 @@ package struct ClassReport: Sendable {
     row["percent"] = grade.points.percent?.pointsTree ?? .null
     row["credit"] = grade.credit?.pointsTree ?? .null
     row["grade"] = grade.summary?.tree ?? .null
+    row["hasStudent"] = .bool(grade.summary?.hasStudent ?? true)
+    row["suggestion"] = .array((grade.isCounted ? grade.summary?.suggestion ?? [] : []).map(text))
+    row["others"] = .array(
+      (byStudent ? others : []).map {
+        ["file": text($0.file), "replay": $0.page.map(Value.string) ?? .null]
+      })
     row["scoreAtDeadline"] = grade.atDeadline?.score.pointsTree ?? .null
     if !grade.title.isEmpty { title = grade.title }
     if let outline = grade.outline, !grade.items.isEmpty {
@@ -56,7 +70,7 @@ package struct ClassReport: Sendable {
     [
       "assignment": text(assignment ?? ""), "title": text(title), "due": text(due ?? ""),
       "language": .string(language.rawValue), "version": .string(Engine.version),
-      "rows": .array(rows),
+      "rows": .array(rows), "byStudent": .bool(byStudent),
       "groups": .array(groups.map { ["title": $0.title.pair, "steps": .array($0.steps)] }),
     ]
   }

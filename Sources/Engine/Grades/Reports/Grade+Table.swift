@@ -30,14 +30,17 @@ extension Grade {
   ]
 
   /// One row, or with `isDetailed` one for each question, prediction and task.
-  func rows(isDetailed: Bool) -> [[String]] {
+  ///
+  /// - Parameter byStudent: true if the row stands for a student instead of a file.
+  func rows(isDetailed: Bool, byStudent: Bool) -> [[String]] {
     var seen: Set<GradeFlag.Code> = []
     let codes = flags.map(\.code).filter { seen.insert($0).inserted }.map(\.rawValue)
     let score: String = replayedPoints?.score.points ?? ""
     let maximum: String = replayedPoints?.maximum.points ?? ""
     let row: [String] = [
       file, learner, lesson.isEmpty ? kind : lesson, score, maximum,
-      hasPassed.map { $0 ? "yes" : "no" } ?? "", String(lines), String(time / 1_000),
+      (byStudent ? hasStudentPassed : hasPassed).map { $0 ? "yes" : "no" } ?? "", String(lines),
+      String(time / 1_000),
       messages.joined(separator: "; "), status.rawValue, student, name, assignment,
       codes.joined(separator: " "), recorded?.score.points ?? "", started, finished, seed,
       minutes.map(String.init) ?? "", engine,

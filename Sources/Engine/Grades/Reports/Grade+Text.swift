@@ -5,8 +5,12 @@ import Typography
 
 extension Grade {
   /// The grade as a text report.
-  package func text(in language: Language, isDetailed: Bool = false) -> String {
-    var rows = [verdict[language]] + messages
+  ///
+  /// - Parameter byStudent: true if the entry stands for a student instead of a file.
+  package func text(in language: Language, isDetailed: Bool = false, byStudent: Bool = false)
+    -> String
+  {
+    var rows = [(byStudent ? studentVerdict : verdict)[language]] + messages
     rows += items.filter { isDetailed || $0.maximum > 0 || $0.kind == "self-assessment" }
       .map { $0.summary(in: language, isDetailed: isDetailed) }
     if points.maximum > 0 {
@@ -46,12 +50,12 @@ extension Grade {
     return Text("grade: \(grade.english)", "成绩：\(grade.chinese)")
   }
 
-  /// The lines that report a held grade and suggest a decision for it; empty for any other grade.
+  /// The lines that report a grade that waits for the teacher; empty for any other grade.
   package func heldLines(in language: Language) -> [String] {
-    guard let summary, isCounted, !summary.suggestion.isEmpty else { return [] }
-    let owner: String = [student.isEmpty ? learner : student, name].joined(separator: " ").trimmed
-    let heading: String =
-      (owner.isEmpty ? file : owner) + Text(": ", "：")[language] + summary.reason
+    guard let summary, isCounted,
+      !summary.suggestion.isEmpty || summary.state == .held && !assignment.isEmpty
+    else { return [] }
+    let heading: String = studentLabel + Text(": ", "：")[language] + summary.reason
     return [heading.inOneLine] + summary.suggestion.map { "  " + $0.inOneLine }
   }
 
@@ -78,6 +82,16 @@ extension Grade {
     return Text(
       "verdict: \(result.english); \(status.label.english)\(reason.english)",
       "结论：\(result.chinese)；\(status.label.chinese)\(reason.chinese)")
+  }
+
+  /// The verdict on the student's grade, which penalties and decisions can set apart from the file's.
+  private var studentVerdict: Text {
+    guard let state = summary?.state, hasStudentPassed != hasPassed else { return verdict }
+    let result: Text =
+      hasStudentPassed.map { $0 ? Text("passed", "通过") : Text("not passed", "未通过") } ?? state.label
+    return Text(
+      "verdict: \(result.english); \(status.label.english); pass mark \(passMark.percent)%",
+      "结论：\(result.chinese)；\(status.label.chinese)；及格线 \(passMark.percent)%")
   }
 
   private func heading(in language: Language) -> String {

@@ -5,6 +5,9 @@ package enum GradeFormat: String, CaseIterable, Sendable {
   case text, json, csv
   case csvExcel = "csv-excel"
   case junit, gradescope, markdown, html
+
+  /// True for the formats that people read. Programs get an entry for each file.
+  var listsStudents: Bool { ![.json, .junit, .gradescope].contains(self) }
 }
 
 /// Formats a report one grade at a time, so that memory use does not grow with the class. For
@@ -13,6 +16,8 @@ package struct GradeReport: Sendable {
   private let format: GradeFormat
   private let language: Language
   private let isDetailed: Bool
+  /// Nil if the report has an entry for each file.
+  private let tally: ClassTally?
   private var count: Int = 0
   private var passed: Int = 0
   private var ungraded: Int = 0
@@ -20,7 +25,12 @@ package struct GradeReport: Sendable {
   private var flags: [GradeFlag.Code: Int] = [:]
   private var gradescope: GradescopeResults
 
-  package init(_ format: GradeFormat, language: Language = .english, isDetailed: Bool = false) {
+  /// - Parameter tally: the totals of the class, if one assignment is graded.
+  package init(
+    _ format: GradeFormat, language: Language = .english, isDetailed: Bool = false,
+    tally: ClassTally? = nil
+  ) {
+    self.tally = format.listsStudents ? tally : nil
     self.format = format
     self.language = language
     self.isDetailed = isDetailed
@@ -31,7 +41,7 @@ package struct GradeReport: Sendable {
   package var opening: String {
     let columns = Grade.columns(isDetailed: isDetailed)
     switch format {
-    case .text, .html: return ""
+    case .text, .html: return tally?.headline[language] ?? ""
     case .json: return "["
     // Scripts find columns by name, so CSV headers are not translated.
     case .csv: return Self.csv(columns.map(\.english))
@@ -47,20 +57,23 @@ package struct GradeReport: Sendable {
 
   /// Counts a grade for the summary, and returns its text.
   package mutating func entry(_ grade: Grade) -> String {
+    let byStudent: Bool = tally != nil
+    if byStudent, !grade.isCounted { return "" }
     let separator = count == 0 ? "\n" : ",\n"
     count += 1
     if grade.isUngraded { ungraded += 1 } else { statuses[grade.status, default: 0] += 1 }
     for code in Set(grade.flags.map(\.code)) { flags[code, default: 0] += 1 }
     if grade.hasPassed == true { passed += 1 }
     switch format {
-    case .text: return grade.text(in: language, isDetailed: isDetailed)
+    case .text: return grade.text(in: language, isDetailed: isDetailed, byStudent: byStudent)
     case .json:
       // Format a one-element array and strip its brackets, to get an element's indentation.
       let array = Value.array([grade.tree]).indentedJSON(by: 2, escapingHTML: false).trimmed
       return separator + array.dropFirst(2).dropLast(2)
-    case .csv, .csvExcel: return grade.rows(isDetailed: isDetailed).map(Self.csv).joined()
+    case .csv, .csvExcel:
+      return grade.rows(isDetailed: isDetailed, byStudent: byStudent).map(Self.csv).joined()
     case .markdown:
-      return grade.rows(isDetailed: isDetailed)
+      return grade.rows(isDetailed: isDetailed, byStudent: byStudent)
         .map { "| " + $0.map(\.markdownCell).joined(separator: " | ") + " |\n" }.joined()
     case .html: return ""
     case .junit: return grade.testSuite(in: language, isDetailed: isDetailed)
@@ -89,9 +102,11 @@ package struct GradeReport: Sendable {
       counts.append(Text("\(working) in progress", "进行中 \(working)")[language])
     }
     if ungraded > 0 { counts.append(Text("\(ungraded) not graded", "未评分 \(ungraded)")[language]) }
-    let total = Text(
-      "\n\(passed) of \(count) passed (\(counts.joined(separator: ", "))).\n",
-      "\n共 \(count) 份，通过 \(passed) 份（\(counts.joined(separator: "，"))）。\n")
+    let total: Text =
+      tally?.total
+      ?? Text(
+        "\n\(passed) of \(count) passed (\(counts.joined(separator: ", "))).\n",
+        "\n共 \(count) 份，通过 \(passed) 份（\(counts.joined(separator: "，"))）。\n")
     let late = flags[.late] ?? 0
     let duplicate = flags[.duplicate] ?? 0
     let others = GradeFlag.Code.allCases

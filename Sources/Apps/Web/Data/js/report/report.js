@@ -1,4 +1,5 @@
 import { el, onLanguage, pageData, pageSwitches, tr } from "../base.js";
+import { gradeStates } from "./grade.js";
 import { StepGrid } from "./grid.js";
 import { reteachingCard } from "./reteach.js";
 import { StudentTable } from "./table.js";
@@ -41,13 +42,13 @@ function reportSections(data, state) {
     .sort((a, b) => b.rows.length - a.rows.length)
     .map(({ group, rows }, index) => new StepGrid(group, rows, `steps-${index + 1}`));
   const table = new StudentTable(data, state, grids);
-  const hasScores = data.rows.some(reportIsFinal);
+  const scores = reportScores(data);
   return [
-    reportSummary(data.rows),
+    reportSummary(data, scores),
     el(
       "div",
       { class: "overview" },
-      hasScores && scoreDistribution(data.rows),
+      scores.length > 0 && scoreDistribution(data, scores),
       grids.length > 0 && hardestSteps(grids)
     ),
     ...(data.reteach?.length ? [reteachingCard(data.reteach)] : []),
@@ -66,19 +67,17 @@ function reportSections(data, state) {
 }
 
 /**
- * The percentage of a row that has a score. The small addend keeps 29/100 from becoming 28.99…
- * @param {ReportRow} row
+ * The percentages that belong in the statistics, in ascending order: the students' final grades, or else the verified
+ * scores of the files.
+ * @param {ReportData} data
  */
-function reportPercent(row) {
-  return Math.floor(((row.score || 0) * 100) / row.maximum + 1e-9);
-}
-
-/**
- * True if a row's score belongs in the statistics.
- * @param {ReportRow} row
- */
-function reportIsFinal(row) {
-  return row.credited && row.score !== null && !row.flags.includes("in-progress");
+function reportScores({ rows, byStudent }) {
+  /** @type {(row: ReportRow) => number | null} */
+  const percent = (row) => {
+    if (byStudent) return row.hasStudent && row.grade ? row.grade.percent : null;
+    return row.credited && row.score !== null && !row.flags.includes("in-progress") ? row.percent : null;
+  };
+  return rows.flatMap((row) => percent(row) ?? []).sort((a, b) => a - b);
 }
 
 /** @param {ReportRow} row */
@@ -101,24 +100,30 @@ export function reportStatuses() {
   ]);
 }
 
-/** @param {ReportRow[]} rows */
-function reportSummary(rows) {
+/**
+ * @param {ReportData} data
+ * @param {number[]} scores
+ */
+function reportSummary({ rows, byStudent }, scores) {
+  const members = byStudent ? rows.filter((row) => row.hasStudent) : rows;
   /** @type {(test: (row: ReportRow) => boolean) => number} */
-  const count = (test) => rows.filter(test).length;
-  /** @type {(label: string, value: string | number) => HTMLElement} */
-  const figure = (label, value) => el("div", null, el("dt", null, label), el("dd", null, value));
-  const scores = rows
-    .filter(reportIsFinal)
-    .map(reportPercent)
-    .sort((a, b) => a - b);
+  const count = (test) => members.filter(test).length;
+  /** @type {(label: string, value: string | number, name?: string) => HTMLElement} */
+  const figure = (label, value, name) => el("div", { class: name }, el("dt", null, label), el("dd", null, value));
   const middle = (scores.length - 1) / 2;
-  const median = (scores[Math.floor(middle)] + scores[Math.ceil(middle)]) / 2;
+  const median = Number(((scores[Math.floor(middle)] + scores[Math.ceil(middle)]) / 2).toFixed(1));
+  const held = rows.filter((row) => row.grade?.state === "held").length;
   /** @type {[string, number][]} */
   const counts = [];
-  for (const [status, label] of reportStatuses()) {
-    counts.push([label, count((row) => row.status === status)]);
+  if (byStudent) {
+    for (const [state, label] of Object.entries(gradeStates())) {
+      if (state !== "held") counts.push([label, count((row) => row.grade?.state === state)]);
+    }
+    counts.push([tr("Files without a student", "无法对应到学生的文件"), rows.length - members.length]);
+  } else {
+    for (const [status, label] of reportStatuses()) counts.push([label, count((row) => row.status === status)]);
+    counts.push([tr("In progress", "进行中"), count((row) => row.flags.includes("in-progress"))]);
   }
-  counts.push([tr("In progress", "进行中"), count((row) => row.flags.includes("in-progress"))]);
   counts.push([tr("Not graded", "未评分"), count((row) => row.flags.includes("not-graded"))]);
   counts.push([tr("Late", "迟交"), count((row) => row.flags.includes("late"))]);
   counts.push([tr("Duplicate", "重复"), count((row) => row.flags.includes("duplicate"))]);
@@ -128,8 +133,9 @@ function reportSummary(rows) {
     el(
       "dl",
       null,
-      figure(tr("Passed", "通过"), `${count((row) => row.passed === true)}/${rows.length}`),
-      scores.length > 0 && figure(tr("Median score", "得分中位数"), `${median}%`),
+      byStudent && figure(tr("Waiting for your decision", "等待你决定"), held, held > 0 ? "waiting" : undefined),
+      figure(tr("Passed", "通过"), `${count((row) => row.passed === true)}/${members.length}`),
+      scores.length > 0 && figure(byStudent ? tr("Median grade", "成绩中位数") : tr("Median score", "得分中位数"), `${median}%`),
       counts.filter(([, value]) => value > 0).map(([label, value]) => figure(label, value))
     )
   );
@@ -137,14 +143,14 @@ function reportSummary(rows) {
 
 /**
  * A histogram in steps of 10 percent, with full marks in a bar of their own.
- * @param {ReportRow[]} rows
+ * @param {ReportData} data
+ * @param {number[]} scores
  */
-function scoreDistribution(rows) {
-  const scored = rows.filter(reportIsFinal);
+function scoreDistribution({ rows, byStudent }, scores) {
   const bins = Array.from({ length: 11 }, () => 0);
-  for (const row of scored) bins[Math.min(10, Math.floor(reportPercent(row) / 10))] += 1;
-  const marks = new Set(scored.map((row) => row.passMark));
-  const mark = marks.size === 1 ? scored[0].passMark : null;
+  for (const percent of scores) bins[Math.min(10, Math.floor(percent / 10))] += 1;
+  const marks = [...new Set(rows.filter((row) => row.score !== null).map((row) => row.passMark))];
+  const mark = marks.length === 1 ? marks[0] : null;
   const highest = Math.max(...bins);
   const bars = bins.map((count, index) => {
     const low = index * 10;
@@ -164,11 +170,13 @@ function scoreDistribution(rows) {
   return el(
     "section",
     { id: "distribution", class: "card" },
-    el("h2", null, tr("Score distribution", "成绩分布")),
+    el("h2", null, byStudent ? tr("Grade distribution", "成绩分布") : tr("Score distribution", "得分分布")),
     el(
       "p",
       { class: "note" },
-      tr(`Verified scores in percent (${scored.length} in all).`, `已验证的得分，按百分制计，共 ${scored.length} 份。`),
+      byStudent
+        ? tr(`Final grades in percent (${scores.length} in all).`, `已确定的成绩，按百分制计，共 ${scores.length} 人。`)
+        : tr(`Verified scores in percent (${scores.length} in all).`, `已验证的得分，按百分制计，共 ${scores.length} 份。`),
       mark !== null &&
         tr(` Hatched bars are below the pass mark of ${mark}%.`, `斜线柱低于及格线 ${mark}%。`)
     ),

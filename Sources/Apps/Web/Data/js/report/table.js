@@ -21,7 +21,7 @@ export class StudentTable {
       [tr("Student", "学生"), reportName],
       [tr("Status", "状态"), (row) => order.indexOf(row.status)],
       [tr("Score", "得分"), (row) => (row.score === null ? null : row.score / row.maximum)],
-      [data.rows.some((row) => row.grade) ? tr("Grade", "成绩") : tr("Credit", "计入"), (row) => (row.grade ? row.grade.percent : row.credit)],
+      [data.rows.some((row) => row.grade) ? tr("Grade", "成绩") : tr("Credit", "计入"), gradeOrder],
       [tr("Result", "结果"), (row) => (row.passed === null ? null : Number(row.passed))],
       [tr("Time", "用时"), (row) => row.seconds],
       [tr("Remarks", "备注"), (row) => row.remarks[0] || null],
@@ -42,7 +42,7 @@ export class StudentTable {
       state.filter = input.value;
       this.applyFilter();
     });
-    const title = tr("Submissions", "提交情况");
+    const title = data.byStudent ? tr("Students", "学生") : tr("Submissions", "提交情况");
     this.filter = el(
       "div",
       { class: "filter" },
@@ -109,16 +109,20 @@ export class StudentTable {
           )
       ),
       row.grade ? el("td", null, gradeText(row.grade)) : el("td", { class: "number" }, row.credit === null ? "–" : `${row.credit}%`),
-      isPending
-        ? el("td", { class: "number" }, tr("In progress", "进行中"))
-        : el("td", { class: row.passed ? "result passed" : "result" }, row.passed === null ? noResult : result),
+      row.passed === null
+        ? el("td", null, isPending ? tr("In progress", "进行中") : noResult)
+        : el("td", { class: row.passed ? "result passed" : "result" }, result),
       el("td", { class: "number" }, row.seconds === null ? "–" : time),
       el(
         "td",
         { class: "remarks", lang: this.data.language },
         row.grade && gradeReason(row.grade),
         row.remarks.filter((remark) => !row.grade?.reason.includes(remark)).map((remark) => el("div", null, remark)),
-        row.file !== name && !row.replay && el("div", { class: "note" }, row.file)
+        row.suggestion.map((line) => el("div", { class: "note" }, line)),
+        row.file !== name && !row.replay && el("div", { class: "note" }, row.file),
+        row.others.map(({ file, replay }) =>
+          el("div", { class: "note" }, tr("Other attempt: ", "其他作答："), replay ? el("a", { href: replay }, file) : file)
+        )
       ),
       el(
         "td",
@@ -162,6 +166,15 @@ export class StudentTable {
       ? tr(`Showing ${matches.size} of ${rows.length}`, `显示 ${matches.size} 行，共 ${rows.length} 行`)
       : "";
   }
+}
+
+/**
+ * Held grades sort first, because they need the teacher.
+ * @param {ReportRow} row
+ */
+function gradeOrder({ grade, credit }) {
+  if (!grade) return credit;
+  return grade.state === "held" ? -1 : grade.percent;
 }
 
 /**

@@ -36,7 +36,7 @@ interface ReportRow {
   name: string;
   file: string;
   status: ReportStatus;
-  /** Null if there is nothing to pass, as in a sandbox, or the work is still in progress. */
+  /** Null if there is nothing to pass, as in a sandbox, or no result yet. With `byStudent`, the grade decides. */
   passed: boolean | null;
   /** True if the score is verified and was not earned with `--solve`. */
   credited: boolean;
@@ -51,6 +51,12 @@ interface ReportRow {
   credit: number | null;
   /** The student's grade record, if the row has one. */
   grade: StudentGrade | null;
+  /** False for a file that counts for nobody in the class. */
+  hasStudent: boolean;
+  /** The lines that say how to settle a held grade, in the report's `language`. */
+  suggestion: string[];
+  /** The student's attempts that have no row. */
+  others: { file: string; replay: string | null }[];
   /** Set if the work continued past the deadline. */
   scoreAtDeadline?: number | null;
   /** In percent. */
@@ -85,6 +91,8 @@ interface ReportData {
   due: string;
   language: PageLanguage;
   version: string;
+  /** True if each row stands for a student, and false if it stands for a file. */
+  byStudent: boolean;
   rows: ReportRow[];
   groups: ReportGroup[];
   /** Only in `grade --format html`. */

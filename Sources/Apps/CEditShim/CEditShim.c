@@ -166,7 +166,7 @@ static int next_key(EditLine *el, wchar_t *key) {
   if (*key == (CE_META | 'p') || *key == (CE_META | 'n')) *key = CE_CONTROL(*key);
   ce_display_prepare(*key);
   // A typed word is one change, and so is a pasted line.
-  if (!ce_is_text(last_key) || !ce_is_text(*key) || (*key == L' ' && !ce_input_pasting()))
+  if (!ce_is_inserted(last_key) || !ce_is_inserted(*key) || (*key == L' ' && !ce_input_pasting()))
     ce_undo_record();
   ce_previous_key = last_key;
   last_key = *key;

@@ -206,9 +206,7 @@ int ce_input_key(bool final, wchar_t *key) {
     *key = CE_KEY_NONE;
   } else if (*key == '\r') {
     *key = '\n';
-  } else if (*key == '\t') {
-    *key = ' ';
-  } else if (*key != '\n' && (*key < 0x20 || (*key >= 0x7f && *key < 0xa0))) {
+  } else if (*key != '\n' && *key != '\t' && (*key < 0x20 || (*key >= 0x7f && *key < 0xa0))) {
     *key = CE_KEY_NONE;
   }
   return 1;

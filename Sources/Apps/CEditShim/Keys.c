@@ -87,7 +87,10 @@ static unsigned char search(EditLine *el, wint_t key) {
 
 static unsigned char refresh(EditLine *el, wint_t key) { return CC_REFRESH; }
 static unsigned char undo(EditLine *el, wint_t key) { return result(ce_undo()); }
-static unsigned char complete(EditLine *el, wint_t key) { return result(ce_complete()); }
+
+static unsigned char complete(EditLine *el, wint_t key) {
+  return result(ce_input_pasting() ? el_winsertstr(el, L"\t") == 0 : ce_complete());
+}
 
 void ce_keys_bind(bool has_utf8) {
   static const struct {

@@ -43,6 +43,10 @@ static inline bool ce_is_text(wchar_t key) { return key >= L' ' && key != 0x7f &
 void ce_input_reset(void);
 bool ce_input_more(void);
 bool ce_input_pasting(void);
+// A pasted tab is text, and a typed one completes.
+static inline bool ce_is_inserted(wchar_t key) {
+  return ce_is_text(key) || (key == L'\t' && ce_input_pasting());
+}
 int ce_input_fill(void);
 int ce_input_key(bool final, wchar_t *key);
 // Asks the terminal for the cursor's zero-based column; false if it does not reply.

@@ -192,10 +192,10 @@ def conversation_within():
 def paste():
     s = Session()
     s.send("\033[200~a\tb\r\nnext\x1b[D\nku\tbe\033[201~")
-    s.expect("<a b>")
+    s.expect("<a\tb>")
     s.expect("<next>")
     s.prompt()
-    s.line("!", "ku be!")
+    s.line("!", "ku\tbe!")
     # The markers may come in pieces, and stray ones are nothing.
     for piece in ("\033", "[20", "0~x", "\033[2", "01~"):
         s.send(piece)

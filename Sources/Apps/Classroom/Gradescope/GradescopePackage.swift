@@ -36,6 +36,17 @@ package struct GradescopePackage {
   }
 
   package func write(to path: String) throws {
+    #if !arch(x86_64)
+      throw ExitError(
+        Text(
+          "Gradescope runs only x86-64 programs, and this kubestep is built for another processor; run autograder with an x86-64 build",
+          "Gradescope 只能运行 x86-64 程序，而当前的 kubestep 是为其他处理器编译的；请用 x86-64 版本运行 autograder"))
+    #else
+      try writeZip(to: path)
+    #endif
+  }
+
+  private func writeZip(to path: String) throws {
     let temporary: String = path + ".\(CurrentProcess.id).new"
     let files: [Entry] = try programFiles() + courseFiles() + zoneFiles
     _ = try Disk.at(path) { try FileDescriptor.open(temporary, [.writeOnly, .create]) }

@@ -7,13 +7,14 @@ BINARY := .build/release/kubestep
 # The build that run, web, classroom and the tests use: everyday, optimized or auto. See scripts/build.
 CONFIGURATION ?= auto
 FIND_PROGRAM = bin=$$(scripts/build $(CONFIGURATION)) && export KUBESTEP="$$PWD/$$bin/kubestep"
+# kubestep-dev holds bench, fuzz, integrity and oracle. It is built beside the program.
+BUILD_DEV = scripts/build $(CONFIGURATION) --product=kubestep-dev >/dev/null
 SEEDS ?= 50
 PREFIX ?= /usr/local
 # Some shells pass PREFIX=~/.local without expanding it.
 DESTINATION = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 # A job in the background can ignore SIGHUP, SIGINT and SIGQUIT, which the terminal's tests send.
 SIGNALS := env --default-signal=HUP,INT,QUIT
-SWIFT_TESTS = $(SIGNALS) SWIFT_BACKTRACE=enable=no "$$bin/kubestepPackageTests.xctest" --testing-library swift-testing $(SWIFT_FILTER_$(SPEED))
 TESTED = $(sort $(patsubst %Tests,%,$(shell ls Tests/*/*Tests/*.swift | cut -d/ -f3)))
 PACKAGES := pytest==8.4.2 pytest-xdist==3.8.0 distributed==2025.9.1 pexpect==4.9.0 pyyaml==6.0.2 playwright==1.66.1 jsonschema==4.25.1
 VENV = $$(scripts/venv $(PACKAGES))
@@ -28,7 +29,7 @@ SLOW_SWIFT_TESTS := theWorldRecovers|aSimulatedTermWrongsNobody|nobodyIsGradedOn
 SWIFT_FILTER_fast := --skip '$(SLOW_SWIFT_TESTS)'
 SWIFT_FILTER_slow := --filter '$(SLOW_SWIFT_TESTS)'
 
-.PHONY: run web classroom build install uninstall reference site screenshot dist publish restore-times test-dist test test-slow test-full test-build test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety release-fixtures needs-test needs-browser clean
+.PHONY: run web classroom build build-dev install uninstall reference site screenshot dist publish restore-times test-dist test test-slow test-full test-build test-tools test-debug test-swift test-target test-hashing test-cli test-browser test-web test-course test-safety simulate questions lint oracle differential bench fuzz integrity safety release-fixtures needs-test needs-browser clean
 
 # ARGS are kubestep's, as in ARGS=quiz. For `learn`, the default, exit code 1 only means that the lesson is not passed yet.
 run:
@@ -44,6 +45,9 @@ classroom:
 
 build:
 	@scripts/build optimized >/dev/null
+
+build-dev: build
+	@scripts/build optimized --product=kubestep-dev >/dev/null
 
 # Under sudo, an existing build is installed as it is: root rarely has the toolchain on its PATH.
 install: $(if $(and $(SUDO_USER),$(wildcard $(BINARY))),,build)
@@ -85,7 +89,7 @@ restore-times:
 
 # Installs each package in dist/, and a fresh clone, and uses it on a pseudo-terminal. CLONE names a folder to keep the clone in.
 test-dist:
-	@scripts/needs git skopeo umoci binutils vim-tiny
+	@scripts/needs git skopeo umoci binutils vim-tiny zsh fish
 	$(PYTEST) Tests/Development/PackageTests --cases="$(CASES)" $(if $(CLONE),--clone="$(CLONE)")
 
 needs-test:
@@ -121,7 +125,7 @@ test-debug:
 	@scripts/debug-build $(if $(FULL),all)
 
 test-swift: needs-test
-	@bin=$$(scripts/build $(CONFIGURATION) --build-tests) && $(SWIFT_TESTS) $(if $(ONLY),--filter '$(ONLY)')
+	@$(SIGNALS) SWIFT_BACKTRACE=enable=no scripts/build $(CONFIGURATION) --test $(SWIFT_FILTER_$(SPEED)) $(if $(ONLY),--filter '$(ONLY)')
 
 # The same for one target, such as TARGET=Controllers. Nothing above it is built.
 test-target:
@@ -134,7 +138,7 @@ test-hashing:
 	@$(FIND_PROGRAM) && SWIFT_DETERMINISTIC_HASHING=1 "$$KUBESTEP" check architecture services practice
 
 test-cli: needs-test
-	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Apps/CommandLineTests $(if $(ONLY),-k '$(ONLY)')
+	@$(FIND_PROGRAM) && $(BUILD_DEV) && $(PYTEST_SUITE) Tests/Apps/CommandLineTests $(if $(ONLY),-k '$(ONLY)')
 
 test-browser: needs-browser
 	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Apps/BrowserTests -k 'not playthrough $(if $(ONLY),and ($(ONLY)))'
@@ -146,7 +150,7 @@ test-web: build needs-browser
 	KUBESTEP=$(abspath $(BINARY)) $$(scripts/venv $(PACKAGES) marionette_driver==3.8.0)/pytest Tests/Apps/BrowserTests -k playthrough
 
 test-course:
-	@$(FIND_PROGRAM) && "$$KUBESTEP" check $(if $(FULL),&& "$$KUBESTEP" fuzz --seconds 4,--quick)
+	@$(FIND_PROGRAM) && "$$KUBESTEP" check $(if $(FULL),&& $(BUILD_DEV) && "$$KUBESTEP-dev" fuzz --seconds 4,--quick)
 
 test-safety:
 	@BRIEF=1 $(MAKE) --no-print-directory safety
@@ -159,30 +163,30 @@ simulate:
 questions: build
 	@$(BINARY) check practice --seeds $(SEEDS)
 
-oracle: build
-	@$(BINARY) oracle $(TABLES)
+oracle: build-dev
+	@$(BINARY)-dev oracle $(TABLES)
 
 # Compares kubectl workflows, Compose files and small scripts with the real programs, which it installs. RECORD=1 updates the fixtures.
 differential: build
 	@scripts/differential/run $(BINARY) $(if $(RECORD),--record)
 
 # STUDENTS and DURATION (in seconds) size the measurement of a class.
-bench: build needs-browser
+bench: build-dev needs-browser
 	@PYTHON=$(VENV)/python scripts/bench/run $(BINARY) $(BASELINE)
 
 # Records what this release stores, for the compatibility tests of later ones.
 release-fixtures: build
 	@KUBESTEP=$(BINARY) PYTHONPATH=scripts $(VENV)/python Tests/Apps/CommandLineTests/record_release.py
 
-fuzz: build
-	@$(BINARY) fuzz --runs $(or $(RUNS),20000)
+fuzz: build-dev
+	@$(BINARY)-dev fuzz --runs $(or $(RUNS),20000)
 
 # Random single changes of recordings: how many give another grade without a word in the report.
-integrity: build
-	@$(BINARY) integrity --runs $(or $(RUNS),10000)
+integrity: build-dev
+	@$(BINARY)-dev integrity --runs $(or $(RUNS),10000)
 
 # Attacks the program and prints a row for each of its promises. BRIEF=1 tries a tenth of the random inputs.
-safety: build
+safety: build-dev
 	@scripts/safety $(BINARY)
 
 clean:

@@ -19,6 +19,8 @@ let runtime: [String] =
 /// What the static FoundationEssentials needs. `Platform` imports it internally, which hides these from the linker.
 let runtimeLibraries: [String] =
   runtime.isEmpty ? [] : ["-l_FoundationCollections", "-l_FoundationCShims"]
+let programSettings: [SwiftSetting] = [.unsafeFlags(runtime)]
+let programLinkerSettings: [LinkerSetting] = [.unsafeFlags(runtime + runtimeLibraries)]
 
 let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
 let deque: Target.Dependency = .product(name: "DequeModule", package: "swift-collections")
@@ -64,7 +66,7 @@ let support: [Target] = layer(
     library("Typography", [], alwaysOptimized),
     .systemLibrary(
       name: "CMarkGFM", providers: [.apt(["libcmark-gfm-dev", "libcmark-gfm-extensions-dev"])]),
-    library("Markdown", ["CMarkGFM", "Tree"], alwaysOptimized),
+    library("Markdown", ["CMarkGFM", "Tree"]),
     library("Simulation", [heap], alwaysOptimized),
     library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"]),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
@@ -106,8 +108,8 @@ let engine: [Target] = layer(
 let host: [Target] = layer(
   "Host",
   sources: [
-    library("Wire", [], alwaysOptimized + testable),
-    library("Files", ["CZlib", "Tree", "Simulation"], alwaysOptimized + testable),
+    library("Wire", [], testable),
+    library("Files", ["CZlib", "Tree", "Simulation"], testable),
     library("TLS", ["BigNumbers", "Hashing", "Tree", "Wire"], testable),
     library(
       "Servers", ["Files", "Getopt", "Messages", "Patterns", "TLS", "Wire"],
@@ -139,8 +141,7 @@ let kubernetes: [Target] = layer(
     library(
       "ImageCatalog",
       ["ClusterAPI", "Files", "Hashing", "Resources", "Servers", "Simulation", "Sites", "Tree"],
-      alwaysOptimized + testable,
-      embedsData: true),
+      testable, embedsData: true),
     library(
       "Containers",
       [
@@ -250,7 +251,7 @@ let apps: [Target] = layer(
   "Apps",
   sources: [
     library("Web", ["Replay"], testable, embedsData: true),
-    library("Platform", ["Messages"], alwaysOptimized),
+    library("Platform", ["Messages"]),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),
     library("HTTPServer", ["CEvent", "Platform"]),
@@ -285,15 +286,20 @@ let development: [Target] = layer(
   sources: [
     .plugin(name: "GeneratedSourcesPlugin", capability: .buildTool()),
     library("Oracle", ["Cluster", "Platform"]),
-    library("DevTools", ["CLI", "Oracle"], embedsData: true),
+    .executableTarget(
+      name: "DevTools", dependencies: ["CLI", "Oracle"], exclude: ["Data"],
+      swiftSettings: programSettings, linkerSettings: programLinkerSettings,
+      plugins: ["GeneratedSourcesPlugin"]),
   ],
   tests: [tests("OracleTests", ["Oracle"], data: ["Fixtures"])])
 
 let program: Target = .executableTarget(
-  name: "kubestep", dependencies: ["CLI", "DevTools"],
-  swiftSettings: [.unsafeFlags(runtime)],
-  linkerSettings: [.unsafeFlags(runtime + runtimeLibraries)]
-)
+  name: "kubestep", dependencies: ["CLI"], swiftSettings: programSettings,
+  linkerSettings: programLinkerSettings)
+let products: [Product] = [
+  .executable(name: "kubestep", targets: ["kubestep"]),
+  .executable(name: "kubestep-dev", targets: ["DevTools"]),
+]
 
 let targets: [Target] = [
   support, engine, host, kubernetes, tools, tutor, apps, development, [program],
@@ -332,7 +338,7 @@ let only: Target? = targets.first { $0.name == Context.environment["KUBESTEP_TES
 
 let package = Package(
   name: "kubestep",
-  products: only == nil ? [.executable(name: "kubestep", targets: ["kubestep"])] : [],
+  products: only == nil ? products : [],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
     .package(url: "https://github.com/apple/swift-collections", exact: "1.6.0"),

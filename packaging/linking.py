@@ -14,6 +14,7 @@ LIBRARIES += ["cmark-gfm-extensions", "cmark-gfm"]
 
 
 def link_command(build: Path) -> list[str]:
+    """Only the native build system, which scripts/build pins, writes this manifest."""
     manifest = build / "release.yaml"
     match = re.search(r"^ +args: (\[.*/kubestep\.product/Objects\.LinkFileList.*\])$", manifest.read_text(), re.M)
     if not match:

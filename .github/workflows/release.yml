@@ -15,7 +15,7 @@ jobs:
       options: --init
     steps:
       - run: apt-get update && apt-get install --yes make
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: make dist test-dist CASES="archive deb wheel"

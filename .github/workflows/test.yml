@@ -12,9 +12,14 @@ permissions:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest supported toolchain, and the one that a newcomer downloads.
+        image: ["swift:6.3-bookworm", "swift:latest"]
     runs-on: ubuntu-latest
     container:
-      image: swift:6.3-bookworm
+      image: ${{ matrix.image }}
       options: --init
     env:
       # The checkout belongs to the runner's user, and the container runs as root.
@@ -23,16 +28,16 @@ jobs:
       GIT_CONFIG_VALUE_0: "*"
     steps:
       - run: apt-get update && apt-get install --yes make zstd
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
       - if: github.event_name != 'schedule'
-        uses: actions/cache@v4
+        uses: actions/cache@v6
         with:
           path: .build
-          key: build-${{ hashFiles('Package.swift') }}-${{ github.sha }}
-          restore-keys: build-${{ hashFiles('Package.swift') }}-
+          key: build-${{ matrix.image }}-${{ hashFiles('Package.swift') }}-${{ github.sha }}
+          restore-keys: build-${{ matrix.image }}-${{ hashFiles('Package.swift') }}-
       - if: github.event_name != 'schedule'
         run: make restore-times test test-slow
       - if: github.event_name == 'schedule'

@@ -1,4 +1,3 @@
 import CLI
-import DevTools
 
-Main.run(DevCommands.handles(CommandLine.arguments.dropFirst()) ? DevCommands.self : Kubestep.self)
+Main.run(Kubestep.self)

@@ -9,7 +9,7 @@ import subprocess
 import sys
 import time
 
-# Nodes, pods and runs. The sizes are those of `kubestep bench`.
+# Nodes, pods and runs. The sizes are those of `kubestep-dev bench`.
 DEPLOYMENTS: list[tuple[int, int, int]] = [(100, 1_000, 11), (5_000, 150_000, 1)]
 ROUNDS: int = 3
 
@@ -32,7 +32,7 @@ def deployments(binary: str) -> None:
     """Times the process and the engine alone in turns, to show what the console adds."""
     rounds: dict[int, list[tuple[float, ...]]] = {pods: [] for _, pods, _ in DEPLOYMENTS}
     for _ in range(ROUNDS):
-        report = subprocess.check_output([binary, "bench"], text=True)
+        report = subprocess.check_output([binary + "-dev", "bench"], text=True)
         engine = {int(pods): int(ms) for pods, ms in re.findall(r"(\d+) pods: settled in (\d+) ms", report)}
         for nodes, pods, runs in DEPLOYMENTS:
             line = f"kubectl create deployment web --image=nginx --replicas={pods}"

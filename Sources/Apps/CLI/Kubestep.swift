@@ -23,6 +23,7 @@ package struct Kubestep: ParsableCommand {
         kubestep sandbox -c 'kubectl run web --image=nginx' -c 'kubectl get pods'
       """,
     version: "kubestep \(engineVersion)",
+    subcommands: [ReferenceCommand.self],
     groupedSubcommands: [
       CommandGroup(
         name: "Learn",
@@ -73,9 +74,14 @@ package enum Main {
       CurrentProcess.exit(UnsavedWork.report(status: exitError.status))
     } catch {
       let code = root.exitCode(for: error)
-      let text = CLIMessages.laidOut(
-        ParserMessages.text(for: error, in: root),
-        columns: TerminalProfile.current().columns)
+      // The parser also delivers completion scripts and JSON as messages.
+      let isForPrograms: Bool = code == .success && arguments.contains(where: asksForProgramText)
+      let text: String =
+        isForPrograms
+        ? root.fullMessage(for: error)
+        : CLIMessages.laidOut(
+          ParserMessages.text(for: error, in: root),
+          columns: TerminalProfile.current().columns)
       if code == .success {
         Output.write(text.isEmpty ? "" : text + "\n")
         CurrentProcess.exit(0)
@@ -98,6 +104,12 @@ package enum Main {
       if status != 0, opensPrompt(arguments) { TypeAhead.discardAtExit() }
       throw error
     }
+  }
+
+  /// True for the parser's own options whose output another program reads.
+  private static func asksForProgramText(_ argument: String) -> Bool {
+    ["--generate-completion-script", "--experimental-dump-help", "---completion"].contains(
+      where: argument.hasPrefix)
   }
 
   private static var crashNotice: String {

@@ -15,7 +15,6 @@ from class_client import Teacher, student
 from release_files import REUSED, covered_parts, digest, files_in, identical_files, versions
 from support import RELEASES, ROOT, grade, read, run, terminal, write
 
-HIDDEN_COMMANDS = ["bench", "fuzz", "integrity", "oracle"]
 # The tests name these lessons' files.
 ENGLISH = ["flannel", "selectors", "services"]
 SELECTORS = read(ROOT / "transcripts/selectors.en.cast")
@@ -27,7 +26,7 @@ def save(path, value):
 
 def record_flags():
     commands = re.findall(r"^  (\w+)", run("--help").stdout.split("SUBCOMMANDS:", 1)[1].split("  See ")[0], re.M)
-    pages = {command: run(command, "--help-hidden").stdout for command in commands + HIDDEN_COMMANDS}
+    pages = {command: run(command, "--help-hidden").stdout for command in commands}
     save("flags.json", {name: re.findall(r"^  (?:-\w, )?(--[\w-]+)", page, re.M) for name, page in pages.items()})
 
 

@@ -20,11 +20,13 @@ DECODERS = [
 ]
 RELEASES = Path(__file__).resolve().parent / "Releases"
 KUBESTEP = os.path.abspath(os.environ.get("KUBESTEP", ROOT / ".build/release/kubestep"))
+DEVELOPMENT_COMMANDS = ["bench", "fuzz", "integrity", "oracle"]
 
 
 def run(*words, lines=()):
     text = "".join(line + "\n" for line in lines)
-    command = [KUBESTEP, *map(str, words)]
+    program = KUBESTEP + "-dev" if words and words[0] in DEVELOPMENT_COMMANDS else KUBESTEP
+    command = [program, *map(str, words)]
     return subprocess.run(command, input=text, capture_output=True, text=True, timeout=300, check=False)
 
 

@@ -11,7 +11,7 @@ from support import ROOT, write
 
 COMPILER = """
 if [ "$1" = --version ]; then echo "$VERSION"; exit; fi
-echo compiler output
+echo compiler output "$@"
 sleep 1
 mkdir -p "$3/release" && cp program "$3/release/kubestep"
 """
@@ -64,3 +64,12 @@ def test_macos_is_sent_to_docker_before_anything_else():
     commands = [line.strip() for line in result.stderr.splitlines() if line.startswith("  docker")]
     assert result.returncode != 0 and "Swift" not in result.stderr
     assert len(commands) == 2 and all(command in (ROOT / "README.md").read_text() for command in commands)
+
+
+@pytest.mark.parametrize(
+    ("target", "calls"), [("run", ["build"]), ("build", ["build"]), ("test-swift", ["build", "test"])]
+)
+def test_no_job_depends_on_the_default_build_system(target, calls):
+    result = subprocess.run(["make", target], input="", capture_output=True, text=True, check=True)
+    lines = [line for line in (result.stderr + result.stdout).splitlines() if line.startswith("compiler output")]
+    assert [line.split()[2] for line in lines if "--build-system native" in line] == calls

@@ -2,14 +2,14 @@
 
 import json
 import re
+import subprocess
 
 import pytest
-from support import ROOT, run, write
+from support import DEVELOPMENT_COMMANDS, ROOT, run, write
 
 REFERENCE = (ROOT / "docs/reference/commands.md").read_text()
 LEAVES = re.findall(r"^### kubestep (.+)", REFERENCE, re.MULTILINE)
-DEVELOPMENT = ["bench", "fuzz", "integrity", "oracle", "reference"]
-COMMANDS = sorted({"", *LEAVES, *DEVELOPMENT, *(name.split()[0] for name in LEAVES)})
+COMMANDS = sorted({"", *LEAVES, "reference", *(name.split()[0] for name in LEAVES)})
 CHINESE = re.compile("[\u4e00-\u9fff]")
 
 
@@ -31,8 +31,20 @@ def test_reference_is_current():
     assert run("reference").stdout == REFERENCE, "run: kubestep reference --lang en > docs/reference/commands.md"
 
 
-def test_reference_leaves_out_development_subcommands():
-    assert set(LEAVES) & set(DEVELOPMENT) == set()
+@pytest.mark.parametrize("command", DEVELOPMENT_COMMANDS)
+def test_the_program_has_no_development_subcommands(command):
+    assert f"kubestep {command}" not in run("help", command).stdout
+    assert f"kubestep-dev {command}" in run(command, "--help").stdout
+
+
+@pytest.mark.parametrize("language", ["C.UTF-8", "zh_CN.UTF-8"])
+def test_text_for_programs_is_not_wrapped(monkeypatch, language):
+    monkeypatch.setenv("LC_ALL", language)
+    monkeypatch.setenv("COLUMNS", "40")
+    script = run("--generate-completion-script", "bash").stdout
+    assert "sandbox" in script
+    assert subprocess.run(["bash", "-n"], input=script, text=True, check=False).returncode == 0
+    assert json.loads(run("grade", "--experimental-dump-help").stdout)["command"]["commandName"] == "grade"
 
 
 def test_man_page_covers_the_reference():

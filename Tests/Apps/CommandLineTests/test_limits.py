@@ -8,7 +8,7 @@ from support import ROOT, run
 
 PAGE = (ROOT / "docs/reference/limits.md").read_text()
 TOPICS = re.findall(r"(?m)^- \[.+\]\(#.+\): `(.+)`$", PAGE)
-DIFFERENCES = (ROOT / "Sources/Development/DevTools/Data/differences.txt").read_text()
+DIFFERENCES = (ROOT / "Sources/Apps/CLI/Data/differences.txt").read_text()
 # Each topic's entries, as the items of a Markdown list.
 LISTS = {
     topic: re.sub(r"(?m)^(?=.)", "- ", entries)

@@ -1,4 +1,4 @@
-"""Extreme numbers in objects and options neither crash nor hang. For more: kubestep fuzz --only numbers, or lines."""
+"""Extreme numbers in objects and options cause no crash or hang. For more: kubestep-dev fuzz --only numbers."""
 
 import pytest
 from support import ROOT, repeats, run

@@ -88,7 +88,7 @@ def test_the_course_is_archived():
 def test_flags_of_the_last_release():
     for command, flags in stored_json(VERSIONS[-1], "flags.json").items():
         usage = run(command, "--help-hidden").stdout
-        assert [word for word in [f"kubestep {command}", *flags] if word not in usage] == []
+        assert [word for word in [f" {command} ", *flags] if word not in usage] == []
 
 
 def test_fuzz_traces_its_inputs():

@@ -134,6 +134,25 @@ def test_zip_names(kubestep: Installation, name: str, encoding: str) -> None:
     assert [row["file"] for row in grade(kubestep, "class.zip")] == [f"class.zip/{name}.cast"]
 
 
+@pytest.mark.cases("archive", "deb", "install", "clone")
+@pytest.mark.parametrize(
+    ("shell", "path"),
+    [
+        ("bash", "bash-completion/completions/kubestep"),
+        ("zsh", "zsh/site-functions/_kubestep"),
+        ("fish", "fish/vendor_completions.d/kubestep.fish"),
+    ],
+)
+def test_completion_parses(kubestep: Installation, shell: str, path: str) -> None:
+    script = kubestep.prefix / "share" / path
+    assert "sandbox" in script.read_text()
+    assert run(shell, "-n", script) == ""
+
+
+def test_only_the_program_is_installed(kubestep: Installation) -> None:
+    assert [path.name for path in (kubestep.prefix / "bin").iterdir()] == ["kubestep"]
+
+
 @pytest.mark.cases("archive", "deb", "wheel", "image")
 def test_notices(kubestep: Installation) -> None:
     text = (kubestep.manual / "copyright").read_text()

@@ -8,11 +8,10 @@ import Platform
 import Terminal
 import Timeline
 
-/// `kubestep bench`, which `make bench` runs. It prints one measurement per line.
+/// `kubestep-dev bench`, which `make bench` runs. It prints one measurement per line.
 struct BenchCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "bench", abstract: localized("Run the engine benchmarks.", "运行引擎的基准测试。"),
-    shouldDisplay: false)
+    commandName: "bench", abstract: localized("Run the engine benchmarks.", "运行引擎的基准测试。"))
 
   @Flag(help: .localized("Skip the benchmark with 150,000 pods.", "跳过 150000 个 Pod 的测试。"))
   var small = false

@@ -6,12 +6,11 @@ import Messages
 import Terminal
 import Tree
 
-/// `kubestep fuzz`, which `make fuzz` runs. Each target runs in a worker process, so that this
+/// `kubestep-dev fuzz`, which `make fuzz` runs. Each target runs in a worker process, so that this
 /// process can report a crash or a hang and continue with the next input.
 struct FuzzCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "fuzz", abstract: localized("Fuzz the parsers and commands.", "对解析器和命令进行模糊测试。"),
-    shouldDisplay: false)
+    commandName: "fuzz", abstract: localized("Fuzz the parsers and commands.", "对解析器和命令进行模糊测试。"))
 
   @Option(help: .localized("Number of inputs per target.", "每个测试目标的输入数量。")) var runs = 20_000
   @Option(help: .localized("Time limit per target.", "每个测试目标的时间上限。")) var seconds: Int?

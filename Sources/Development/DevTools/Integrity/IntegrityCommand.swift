@@ -11,13 +11,12 @@ import Scoring
 import Terminal
 import TranscriptFormat
 
-/// `kubestep integrity`, which `make integrity` runs. It makes one change at a time to a
+/// `kubestep-dev integrity`, which `make integrity` runs. It makes one change at a time to a
 /// transcript, and counts the changes that alter the grade without being reported.
 struct IntegrityCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "integrity",
-    abstract: localized("Check that grading detects modified transcripts.", "检查评分能否发现被篡改的记录。"),
-    shouldDisplay: false)
+    abstract: localized("Check that grading detects modified transcripts.", "检查评分能否发现被篡改的记录。"))
 
   @Option(help: .localized("Number of modifications.", "篡改次数。")) var runs = 10_000
   @Option(help: .localized("Random seed.", "随机种子。")) var seed: UInt64 = 1

@@ -15,7 +15,9 @@ extension ReferencePage {
   }
 
   private static func leaves(of command: Value, under parents: [String]) -> [(String, Value)] {
-    guard let name = command["commandName"]?.string, name != "help" else { return [] }
+    guard let name = command["commandName"]?.string, name != "help",
+      command["shouldDisplay"] != false
+    else { return [] }
     let path = parents + [name]
     let children = (command["subcommands"]?.array ?? []).flatMap { leaves(of: $0, under: path) }
     return children.isEmpty ? [(path.joined(separator: " "), command)] : children

@@ -1,6 +1,5 @@
 import AppSupport
 import ArgumentParser
-import CLI
 import Terminal
 
 /// `kubestep reference`: the source of docs/reference/commands.md and docs/reference/limits.md.

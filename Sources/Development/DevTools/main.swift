@@ -1,0 +1,3 @@
+import CLI
+
+Main.run(DevCommands.self)

@@ -4,6 +4,7 @@ import Testing
 @testable import DiskReading
 
 @Test func aMisspelledLessonIsComparedWithEverySubcommand() {
-  let names = Kubestep.configuration.subcommands.compactMap { $0.configuration.commandName }
+  let shown = Kubestep.configuration.subcommands.filter { $0.configuration.shouldDisplay }
+  let names = shown.compactMap { $0.configuration.commandName }
   #expect(CourseFiles.subcommandNames == names)
 }

@@ -2,10 +2,11 @@
 
 import json
 import re
+import shutil
 import subprocess
 from pathlib import Path
 
-from support import ROOT, run, write
+from support import RELEASES, ROOT, grade, run, write
 
 STATE = Path("volume/.local/state")
 
@@ -23,14 +24,12 @@ def test_both_use_the_same_folder():
     assert settings["postStartCommand"].split() == [".devcontainer/move-progress", mount["target"]]
 
 
-def test_saved_progress_resumes(monkeypatch):
-    monkeypatch.setenv("XDG_STATE_HOME", str(Path("old").resolve()))
-    run("learn", "selectors", "--learner", "ann", lines=["", "quit"])
-    Path("old/kubestep").rename("volume")
-    move_progress()
+def test_saved_progress_is_found(monkeypatch):
+    shutil.copytree(RELEASES / "0.10.0/state/kubestep", "volume")
     monkeypatch.setenv("XDG_STATE_HOME", str(STATE.resolve()))
-    screen = run("learn", "selectors", "--learner", "ann", lines=["quit"]).stdout
-    assert "selectors 2/18" in screen and "selectors 1/18" not in screen
+    assert run("grade", "selectors").returncode == 2
+    move_progress()
+    assert grade("selectors")[0]["status"] == "verified"
 
 
 def test_nothing_is_overwritten():

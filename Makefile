@@ -72,7 +72,7 @@ screenshot: needs-browser
 
 # An archive, a Debian package, a Python wheel and an OCI image, for people without a Swift toolchain.
 dist: build
-	@scripts/needs libbsd-dev libncurses-dev ncurses-base vim-tiny tzdata python3 binutils gcc
+	@scripts/needs libacl1-dev libbz2-dev liblzma-dev libzstd-dev nettle-dev libbsd-dev libncurses-dev ncurses-base vim-tiny tzdata python3 binutils gcc
 	@python3 packaging/dist.py .build dist
 
 # Attaches the packages and their checksums to a new GitHub release. TAG must exist there, and be the program's version.
@@ -89,7 +89,8 @@ restore-times:
 
 # Installs each package in dist/, and a fresh clone, and uses it on a pseudo-terminal. CLONE names a folder to keep the clone in.
 test-dist:
-	@scripts/needs git skopeo umoci binutils vim-tiny zsh fish
+	@scripts/needs git skopeo umoci binutils vim-tiny
+	@scripts/needs --no-install-recommends zsh fish
 	$(PYTEST) Tests/Development/PackageTests --cases="$(CASES)" $(if $(CLONE),--clone="$(CLONE)")
 
 needs-test:

@@ -24,6 +24,7 @@ let programLinkerSettings: [LinkerSetting] = [.unsafeFlags(runtime + runtimeLibr
 
 let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
 let deque: Target.Dependency = .product(name: "DequeModule", package: "swift-collections")
+let system: Target.Dependency = .product(name: "SystemPackage", package: "swift-system")
 let parser: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
 
 /// - Parameter embedsData: true to compile the target's `Data` folder in as `EmbeddedFiles`.
@@ -57,7 +58,8 @@ let support: [Target] = layer(
   "Support",
   sources: [
     library("BigNumbers", [], alwaysOptimized),
-    library("Hashing", [], alwaysOptimized),
+    .systemLibrary(name: "CDigests", providers: [.apt(["libmd-dev"])]),
+    library("Hashing", ["CDigests"], alwaysOptimized),
     library("Messages", [], alwaysOptimized, embedsData: true),
     library("Tree", ["BigNumbers", "Messages"], alwaysOptimized),
     library("GoTemplates", ["Tree"]),
@@ -71,6 +73,8 @@ let support: [Target] = layer(
     library("Sprig", ["Hashing", "Patterns", "Simulation", "Tree"]),
     .systemLibrary(name: "CYaml", pkgConfig: "yaml-0.1", providers: [.apt(["libyaml-dev"])]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
+    .systemLibrary(name: "CArchive", providers: [.apt(["libarchive-dev"])]),
+    library("Archives", ["CArchive", "CZlib", "Tree"], alwaysOptimized),
     library("Manifest", ["Tree", "CYaml"], alwaysOptimized),
     .target(name: "CHeap"),
   ],
@@ -109,7 +113,7 @@ let host: [Target] = layer(
   "Host",
   sources: [
     library("Wire", [], testable),
-    library("Files", ["CZlib", "Tree", "Simulation"], testable),
+    library("Files", ["Archives", "Tree", "Simulation"], testable),
     library("TLS", ["BigNumbers", "Hashing", "Tree", "Wire"], testable),
     library(
       "Servers", ["Files", "Getopt", "Messages", "Patterns", "TLS", "Wire"],
@@ -132,7 +136,7 @@ let host: [Target] = layer(
 let kubernetes: [Target] = layer(
   "Kubernetes",
   sources: [
-    library("Resources", ["Messages", "Tree", "Simulation", "Wire"], embedsData: true),
+    library("Resources", ["Hashing", "Messages", "Tree", "Simulation", "Wire"], embedsData: true),
     library("Store", ["Resources"], alwaysOptimized),
     library("ClusterAPI", ["Store", "TLS", "Wire"]),
     library("APIServing", ["ClusterAPI"], testable),
@@ -251,24 +255,22 @@ let apps: [Target] = layer(
   "Apps",
   sources: [
     library("Web", ["Replay"], testable, embedsData: true),
-    library("Platform", ["Messages"]),
+    library("Platform", ["Messages", "Tree", system]),
     .systemLibrary(
       name: "CEvent", pkgConfig: "libevent_extra", providers: [.apt(["libevent-dev"])]),
     library("HTTPServer", ["CEvent", "Platform"]),
-    .systemLibrary(
-      name: "CMinizip", pkgConfig: "minizip", providers: [.apt(["libminizip-dev", "zlib1g-dev"])]),
-    library("Submissions", ["CMinizip", "Platform", "Tree"]),
+    library("Submissions", ["Archives", "Platform"]),
     .systemLibrary(name: "CEditline", pkgConfig: "libedit", providers: [.apt(["libedit-dev"])]),
     library("CEditShim", ["CEditline"]),
     library("Terminal", ["CEditShim", "Platform", "Typography"], testable),
     library("AppSupport", ["CourseFormat", "Files", "HTTPServer", "Terminal", parser]),
     library("DiskReading", ["AppSupport", "PracticeSessions", "Replay", "Submissions"], testable),
     library("LiveView", ["AppSupport", "Web"]),
-    library("Driver", ["CHeap", "DiskReading"], testable),
+    library("Driver", ["DiskReading"], testable),
     library("Classroom", ["Driver", "Web"], testable, embedsData: true),
     library("TerminalUI", ["Classroom", "LiveView"]),
     library("Server", ["Classroom", "LiveView"]),
-    library("CLI", ["LessonProofs", "Server", "TerminalUI"], embedsData: true),
+    library("CLI", ["CHeap", "LessonProofs", "Server", "TerminalUI"], embedsData: true),
   ],
   tests: [
     tests("WebTests", ["PracticeSessions", "Web"]),
@@ -342,6 +344,7 @@ let package = Package(
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
     .package(url: "https://github.com/apple/swift-collections", exact: "1.6.0"),
+    .package(url: "https://github.com/apple/swift-system", exact: "1.8.1"),
   ],
   targets: targets.filter { target in
     guard let only, target !== only, target.type != .plugin else { return true }

@@ -16,13 +16,16 @@ EDITOR = Path("/usr/bin/vim.tiny")
 VIMRC = b"set nocompatible backspace=indent,eol,start expandtab tabstop=2 shiftwidth=2 showmode ttimeoutlen=100\n"
 GCONV = f"usr/lib/{MACHINE}-linux-gnu/gconv"
 # The encodings of rosters and of file names in zip archives, and the glibc modules that convert them.
-ENCODINGS = {"GB18030": "GB18030", "WINDOWS-1252": "CP1252", "CP437": "IBM437"}
+ENCODINGS = {"GB18030": "GB18030", "WINDOWS-1252": "CP1252", "WINDOWS-1251": "CP1251", "WINDOWS-1250": "CP1250", "CP437": "IBM437"}
+ENCODINGS |= {"BIG5": "BIG5", "CP932": "CP932", "CP949": "UHC"}
+# One module converts both byte orders.
+UTF_16 = "".join(f"module {name}// INTERNAL UTF-16 1\nmodule INTERNAL {name}// UTF-16 1\n" for name in ("UTF-16LE", "UTF-16BE"))
 
 
 def system_files(binary: Path) -> Files:
     """What the image takes from the build machine."""
     libraries = re.findall(r"/(\S+) \(0x", output("ldd", binary, EDITOR))
-    modules = [f"{GCONV}/{module}.so" for module in ENCODINGS.values()]
+    modules = [f"{GCONV}/{module}.so" for module in [*ENCODINGS.values(), "UTF-16"]]
     files: Files = {path: Path("/", path) for path in libraries + modules}
     files["usr/bin/vi"] = EDITOR
     locale = files_in(Path("/usr/lib/locale/C.utf8"), "usr/lib/locale/C.utf8")
@@ -39,7 +42,7 @@ def layer(release: Release) -> bytes:
     bundled = [source for source in system.values() if isinstance(source, Path)]
     files = release.portable_files("opt/kubestep") | system
     files[f"opt/kubestep/{NOTICES}"] = notices.collect(release.link_inputs + bundled, release.checkouts)
-    files[f"{GCONV}/gconv-modules"] = "".join(
+    files[f"{GCONV}/gconv-modules"] = UTF_16.encode() + "".join(
         (f"alias {name}// {module}//\n" if name != module else "")
         + f"module {module}// INTERNAL {module} 1\nmodule INTERNAL {module}// {module} 1\n"
         for name, module in ENCODINGS.items()

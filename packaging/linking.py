@@ -9,8 +9,10 @@ from pathlib import Path
 from release import output
 
 # libbsd also gives libstdc++ its arc4random, which glibc has only since 2.36.
-LIBRARIES = ["edit", "yaml", "minizip", "event_extra", "event_core", "z", "tinfo", "bsd", "md", "stdc++"]
+LIBRARIES = ["edit", "yaml", "archive", "event_extra", "event_core", "z", "tinfo", "bsd", "md", "stdc++"]
 LIBRARIES += ["cmark-gfm-extensions", "cmark-gfm"]
+# What libarchive's tar and zip code refers to.
+LIBRARIES += ["nettle", "acl", "lzma", "zstd", "bz2"]
 
 
 def link_command(build: Path) -> list[str]:

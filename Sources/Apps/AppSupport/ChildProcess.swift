@@ -22,6 +22,7 @@ package final class ChildProcess {
     // A crash backtrace takes seconds to produce and would not be used.
     environment["SWIFT_BACKTRACE"] = "enable=no"
     environment[Self.workerVariable] = "1"
+    environment[TextEncoding.variable] = TextEncoding.declared?.name
     do {
       let fromChild = try FileDescriptor.pipe()
       let toChild = try FileDescriptor.pipe()

@@ -15,7 +15,7 @@ package enum Disk {
   package static func text(at path: String) throws(SystemError) -> String {
     if path.hasSuffix("//") { return try modes(String(path.dropLast())) }
     if path.hasSuffix("/") { return try names(path) }
-    return String(fileBytes: try contents(of: path))
+    return (try contents(of: path)).text
   }
 
   /// A transcript already holds binary files in escaped form, which `text` would escape again.
@@ -23,7 +23,7 @@ package enum Disk {
     String(decoding: try contents(of: path), as: UTF8.self)
   }
 
-  private static func contents(of path: String) throws(SystemError) -> [UInt8] {
+  package static func contents(of path: String) throws(SystemError) -> [UInt8] {
     let status = try FileStatus(of: path)
     // Opening a named pipe would wait for a writer, and a device might never end.
     guard status.isRegular else { throw status.isDirectory ? .isDirectory : .notSupported }

@@ -2,6 +2,8 @@ import ArgumentParser
 import Messages
 
 /// Text in the language of `--lang` or the locale.
+///
+/// ArgumentParser has no hook for translations.
 package func localized(_ english: String, _ chinese: String) -> String {
   Text(english, chinese)[CLIMessages.language]
 }

@@ -58,9 +58,6 @@ package enum Main {
     ch_grow_in_strides()
     NestedCommand.root = Kubestep.self
     let arguments: [String] = reordered(Array(CommandLine.arguments.dropFirst()), root)
-    // A sandbox can be large and runs its lines on other threads. They must allocate from the main
-    // malloc arena, the only one that `LargeHeap` prepares.
-    if arguments.first == "sandbox" { ch_use_one_arena() }
     if !ChildProcess.isWorker { CrashNotice.install("\n" + crashNotice + "\n") }
     WarmUp.start(for: arguments.first ?? "learn")
     CurrentProcess.ignoreBrokenPipes()

@@ -4,18 +4,13 @@ import CourseFormat
 import DiskReading
 import LessonContent
 import Messages
-import Submissions
 
 extension AssignmentFile {
   package static let maximumBytes: Int = 1 << 20
 
   /// Reads an assignment file's text.
   package static func text(at path: String) throws -> String {
-    guard let text = TextDecoding.decode(try Disk.bytes(path, limit: maximumBytes)) else {
-      throw ExitError(
-        path: path, Text("not UTF-8, UTF-16 or GBK text", "不是 UTF-8、UTF-16 或 GBK 编码的文本"))
-    }
-    return text
+    try TextFile.read(path, limit: maximumBytes)
   }
 
   /// Parses an assignment without looking at the course.

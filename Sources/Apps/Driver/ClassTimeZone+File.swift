@@ -3,7 +3,6 @@ import Assignments
 import Grades
 import Messages
 import Platform
-import Submissions
 import Tree
 
 /// The file that names the time zone of every assignment in its folder.
@@ -24,7 +23,7 @@ extension ClassTimeZone {
       self = .machine
       return
     }
-    let name: String = TextDecoding.decode(try Disk.bytes(path, limit: 1_000))?.trimmed ?? ""
+    let name: String = try TextFile.read(path, limit: 1_000).trimmed
     guard let zone = ClassTimeZone(named: name) else {
       let found: String = name.inOneLine
       throw ExitError(

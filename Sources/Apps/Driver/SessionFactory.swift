@@ -142,7 +142,6 @@ package final class SessionFactory {
 
   private func sandbox(_ start: SessionStart, _ path: String) throws -> any Session {
     let world: LessonStart = try Self.world(of: start, path)
-    LargeHeap.prepare(forNodes: world.setup.nodes.count)
     return world.sandbox(start.settings, isManual: start.setup["manual"] == true)
   }
 

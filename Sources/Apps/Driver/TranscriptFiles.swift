@@ -1,5 +1,4 @@
 import AppSupport
-import Submissions
 import TranscriptFormat
 
 /// Reads transcripts that the user names, and reports failures as `ExitError`.
@@ -9,10 +8,7 @@ package enum TranscriptFiles {
   }
 
   package static func text(_ path: String) throws -> String {
-    let bytes = try Disk.bytes(path, limit: 256 << 20)
-    // PowerShell saves as UTF-16. Anything else is UTF-8, even if it is cut off within a character.
-    return (bytes.prefix(4).contains(0) ? TextDecoding.decode(bytes) : nil)
-      ?? String(decoding: bytes, as: UTF8.self)
+    try TextFile.read(path, limit: 256 << 20, allowsCutEnd: true)
   }
 
   package static func parse(_ text: String, path: String) throws -> Transcript {

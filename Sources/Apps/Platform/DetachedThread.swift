@@ -1,4 +1,5 @@
 internal import Glibc
+internal import SystemPackage
 
 /// Runs a closure on a new POSIX thread that is never joined.
 package final class DetachedThread {
@@ -39,6 +40,6 @@ package final class DetachedThread {
     let code = pthread_create(&id, &attributes, main, thread.toOpaque())
     guard code != 0 else { return }
     thread.release()
-    throw SystemError(code: code)
+    throw SystemError(Errno(rawValue: code))
   }
 }

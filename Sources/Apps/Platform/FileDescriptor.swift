@@ -1,61 +1,67 @@
 internal import Glibc
+internal import SystemPackage
 
-/// An open file, pipe or socket. It is closed with its last reference, and no child process inherits it.
+/// An open file, pipe or socket. Unlike swift-system's, which it wraps, it is closed with its last reference, and no child process inherits it.
 package final class FileDescriptor: Sendable {
   /// The flags of open(2). Without `writeOnly` or `readWrite`, the file is opened for reading.
   package struct Option: Sendable {
-    package static let writeOnly = Self(flag: O_WRONLY)
-    package static let readWrite = Self(flag: O_RDWR)
-    package static let append = Self(flag: O_APPEND)
-    package static let create = Self(flag: O_CREAT)
-    package static let exclusive = Self(flag: O_EXCL)
-    package static let truncate = Self(flag: O_TRUNC)
-    package static let directory = Self(flag: O_DIRECTORY)
-    package static let noFollow = Self(flag: O_NOFOLLOW)
-    package static let nonBlocking = Self(flag: O_NONBLOCK)
-    package static let noControllingTerminal = Self(flag: O_NOCTTY)
+    package static let writeOnly = Self(access: .writeOnly)
+    package static let readWrite = Self(access: .readWrite)
+    package static let append = Self(flags: .append)
+    package static let create = Self(flags: .create)
+    package static let exclusive = Self(flags: .exclusiveCreate)
+    package static let truncate = Self(flags: .truncate)
+    package static let directory = Self(flags: .directory)
+    package static let noFollow = Self(flags: .noFollow)
+    package static let nonBlocking = Self(flags: .nonBlocking)
+    package static let noControllingTerminal = Self(flags: .init(rawValue: O_NOCTTY))
 
-    let flag: Int32
+    var access: SystemPackage.FileDescriptor.AccessMode?
+    var flags: SystemPackage.FileDescriptor.OpenOptions = []
   }
 
   package static let standardInput = FileDescriptor(owning: STDIN_FILENO)
   package static let standardOutput = FileDescriptor(owning: STDOUT_FILENO)
   package static let standardError = FileDescriptor(owning: STDERR_FILENO)
 
+  private let file: SystemPackage.FileDescriptor
+
   /// The number, for C libraries.
-  package let rawValue: Int32
+  package var rawValue: Int32 { file.rawValue }
 
-  init(owning rawValue: Int32) { self.rawValue = rawValue }
+  init(owning rawValue: Int32) { file = SystemPackage.FileDescriptor(rawValue: rawValue) }
 
-  deinit { close(rawValue) }
+  deinit { try? file.close() }
 
   package static func open(_ path: CPath, _ options: [Option] = [], mode: UInt32 = 0o600)
     throws(SystemError) -> FileDescriptor
   {
-    FileDescriptor(
-      owning: try check(Glibc.open(path, options.reduce(O_CLOEXEC) { $0 | $1.flag }, mode)))
+    let file: SystemPackage.FileDescriptor = try SystemError.catching {
+      try .open(
+        path, options.compactMap(\.access).first ?? .readOnly,
+        options: options.reduce(.closeOnExec) { $0.union($1.flags) },
+        permissions: FilePermissions(rawValue: mode))
+    }
+    return FileDescriptor(owning: file.rawValue)
   }
 
   package static func pipe() throws(SystemError) -> (read: FileDescriptor, write: FileDescriptor) {
-    var ends: [Int32] = [0, 0]
-    try check(Glibc.pipe(&ends))
-    for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
-    return (FileDescriptor(owning: ends[0]), FileDescriptor(owning: ends[1]))
+    let (read, write) = try SystemError.catching {
+      try SystemPackage.FileDescriptor.pipe(options: .closeOnExec)
+    }
+    return (FileDescriptor(owning: read.rawValue), FileDescriptor(owning: write.rawValue))
   }
 
   /// Reads once, blocking if there is no data. The result is empty at the end of the input.
   package func read(upTo limit: Int = 1 << 16, retryOnInterrupt: Bool = true) throws(SystemError)
     -> [UInt8]
   {
-    var result: Int = 0
-    let bytes = [UInt8](unsafeUninitializedCapacity: limit) { buffer, count in
-      repeat {
-        result = Glibc.read(rawValue, buffer.baseAddress, limit)
-      } while result < 0 && errno == EINTR && retryOnInterrupt
-      count = max(result, 0)
+    try SystemError.catching {
+      try [UInt8](unsafeUninitializedCapacity: limit) { buffer, count in
+        count = try file.read(
+          into: UnsafeMutableRawBufferPointer(buffer), retryOnInterrupt: retryOnInterrupt)
+      }
     }
-    try check(result)
-    return bytes
   }
 
   /// Reads to the end of the input, or until the result is longer than `limit`.
@@ -68,15 +74,14 @@ package final class FileDescriptor: Sendable {
   /// Writes every byte, through interruptions, short writes and a full pipe.
   package func write(_ bytes: [UInt8]) throws(SystemError) {
     var rest: ArraySlice<UInt8> = bytes[...]
-    while !rest.isEmpty {
-      let count = rest.withUnsafeBytes { Glibc.write(rawValue, $0.baseAddress, $0.count) }
-      if count >= 0 {
-        rest = rest.dropFirst(count)
-      } else if errno == EAGAIN {
-        var ready = pollfd(fd: rawValue, events: Int16(POLLOUT), revents: 0)
-        Glibc.poll(&ready, 1, 1_000)
-      } else if errno != EINTR {
-        throw .last
+    try SystemError.catching {
+      while !rest.isEmpty {
+        do {
+          rest = rest.dropFirst(try rest.withUnsafeBytes { try file.write($0) })
+        } catch Errno.wouldBlock {
+          var ready = pollfd(fd: rawValue, events: Int16(POLLOUT), revents: 0)
+          Glibc.poll(&ready, 1, 1_000)
+        }
       }
     }
   }
@@ -100,9 +105,11 @@ package final class FileDescriptor: Sendable {
 
   package func status() throws(SystemError) -> FileStatus { try FileStatus { fstat(rawValue, $0) } }
   package func seek(to offset: Int) throws(SystemError) {
-    try check(lseek(rawValue, offset, SEEK_SET))
+    _ = try SystemError.catching { try file.seek(offset: Int64(offset), from: .start) }
   }
-  package func truncate(to size: Int) throws(SystemError) { try check(ftruncate(rawValue, size)) }
+  package func truncate(to size: Int) throws(SystemError) {
+    try SystemError.catching { try file.resize(to: Int64(size)) }
+  }
   package func sync() throws(SystemError) { try check(fsync(rawValue)) }
   package func syncData() throws(SystemError) { try check(fdatasync(rawValue)) }
 

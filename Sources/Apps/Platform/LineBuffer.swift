@@ -1,4 +1,4 @@
-internal import Glibc
+internal import SystemPackage
 
 /// Splits the bytes of a file descriptor into lines, one `read` at a time, for use with `poll`.
 package struct LineBuffer {
@@ -19,8 +19,8 @@ package struct LineBuffer {
   package mutating func fill() -> Bool {
     var bytes: [UInt8] = []
     do { bytes = try file.read(retryOnInterrupt: false) } catch {
-      if error.code == EAGAIN { file.poll(milliseconds: 1_000) }
-      if error.code == EAGAIN || error.code == EINTR { return true }
+      if error.code == .wouldBlock { file.poll(milliseconds: 1_000) }
+      if error.code == .wouldBlock || error.code == .interrupted { return true }
       self.error = error
     }
     for (number, part) in bytes.split(separator: 10, omittingEmptySubsequences: false).enumerated()

@@ -1,4 +1,5 @@
 internal import Glibc
+internal import SystemPackage
 
 /// Non-blocking stream sockets. An IPv6 address is any that contains a colon, and has no brackets.
 package enum Sockets {
@@ -53,7 +54,7 @@ package enum Sockets {
     var storage: sockaddr_un = sockaddr_un()
     storage.sun_family = sa_family_t(AF_UNIX)
     guard path.utf8.count < MemoryLayout.size(ofValue: storage.sun_path) else {
-      throw SystemError(code: ENAMETOOLONG)
+      throw SystemError(.fileNameTooLong)
     }
     guard !path.isEmpty else { throw .notFound }
     withUnsafeMutableBytes(of: &storage.sun_path) { $0.copyBytes(from: path.utf8) }

@@ -1,6 +1,9 @@
 internal import Glibc
+internal import SystemPackage
 
 /// A running child process. `arguments` include the program's name.
+///
+/// swift-subprocess has only an asynchronous interface.
 package struct Subprocess {
   /// How a process ended. Either `signal` or `exitCode` is 0.
   package struct Termination {
@@ -81,7 +84,7 @@ package struct Subprocess {
     let code = Self.withCArrays(arguments, environment) {
       posix_spawn(&id, path, &actions, &attributes, $0, $1)
     }
-    guard code == 0 else { throw SystemError(code: code) }
+    guard code == 0 else { throw SystemError(Errno(rawValue: code)) }
   }
 
   /// Calls `body` with the `argv` and `envp` arrays of execve(2).

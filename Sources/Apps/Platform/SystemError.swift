@@ -1,31 +1,40 @@
 internal import Glibc
 import Messages
+internal import SystemPackage
 
-/// An `errno` value. Messages for the user use `text`; the simulation and transcripts use
+/// An `Errno` with its Chinese text. Messages for the user use `text`; the simulation and transcripts use
 /// `text.english`.
 package struct SystemError: Error, Equatable {
-  package static let notFound = Self(code: ENOENT)
-  package static let permissionDenied = Self(code: EACCES)
-  package static let fileExists = Self(code: EEXIST)
-  package static let notDirectory = Self(code: ENOTDIR)
-  package static let isDirectory = Self(code: EISDIR)
-  package static let fileTooLarge = Self(code: EFBIG)
-  package static let notSupported = Self(code: ENOTSUP)
-  package static let invalidArgument = Self(code: EINVAL)
-  package static let brokenPipe = Self(code: EPIPE)
-  package static let addressInUse = Self(code: EADDRINUSE)
-  package static let addressNotAvailable = Self(code: EADDRNOTAVAIL)
+  package static let notFound = Self(.noSuchFileOrDirectory)
+  package static let permissionDenied = Self(.permissionDenied)
+  package static let fileExists = Self(.fileExists)
+  package static let notDirectory = Self(.notDirectory)
+  package static let isDirectory = Self(.isDirectory)
+  package static let fileTooLarge = Self(.fileTooLarge)
+  package static let noSpace = Self(.noSpace)
+  package static let notSupported = Self(.notSupported)
+  package static let invalidArgument = Self(.invalidArgument)
+  package static let brokenPipe = Self(.brokenPipe)
+  package static let addressInUse = Self(.addressInUse)
+  package static let addressNotAvailable = Self(.addressNotAvailable)
   /// The error that a C function has just reported.
-  package static var last: Self { Self(code: errno) }
+  package static var last: Self { Self(Errno(rawValue: errno)) }
 
-  let code: Int32
+  let code: Errno
+
+  init(_ code: Errno) { self.code = code }
+
+  /// Runs a call of swift-system, which throws only `Errno`.
+  static func catching<Result>(_ call: () throws -> Result) throws(SystemError) -> Result {
+    do { return try call() } catch { throw Self(error as? Errno ?? .ioError) }
+  }
 
   /// The C library's own wording, such as "Permission denied".
-  package var message: String { String(cString: strerror(code)) }
+  package var message: String { code.description }
 
   package var text: Text {
     let english = message.prefix(1).lowercased() + message.dropFirst()
-    return Text(english, Self.chinese[code] ?? "系统错误 \(code)（\(english)）")
+    return Text(english, Self.chinese[code.rawValue] ?? "系统错误 \(code.rawValue)（\(english)）")
   }
 
   private static let chinese: [Int32: String] = [

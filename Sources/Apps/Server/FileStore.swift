@@ -61,7 +61,7 @@ final class FileStore {
   /// Like `Disk.read`; nil if the path is neither a stored file nor a folder that contains one.
   func read(_ path: String) -> FrontEnd.File? {
     let name: String = Self.name(for: path)
-    if let bytes = files[name] { return (String(fileBytes: bytes), "") }
+    if let bytes = files[name] { return (bytes.text, "") }
     guard !path.hasPrefix("/") else { return nil }
     let prefix: String = name.split(separator: "/").filter { $0 != "." }.map { $0 + "/" }.joined()
     let entries: [String] = files.keys.filter { $0.hasPrefix(prefix) }.map { file in

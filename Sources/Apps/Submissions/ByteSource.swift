@@ -1,29 +1,26 @@
 import Platform
+import Tree
 
 /// A stream of bytes from a file or a zip entry.
-protocol ByteSource {
-  /// Fills the start of `buffer` and returns the number of bytes, which is zero at the end.
-  func read(into buffer: inout [UInt8]) throws(ReadError) -> Int
-}
+struct ByteSource {
+  /// Returns the next part, which is empty at the end.
+  let read: () throws(ReadError) -> Bytes
 
-extension FileDescriptor: ByteSource {
-  func read(into buffer: inout [UInt8]) throws(ReadError) -> Int {
-    let bytes: [UInt8]
-    do { bytes = try read(upTo: buffer.count) } catch { throw .system(error) }
-    buffer.replaceSubrange(bytes.indices, with: bytes)
-    return bytes.count
+  /// Appends until the stream ends or `bytes` holds more than `limit`. Returns whether it ended.
+  func append(to bytes: inout Bytes, limit: Int) throws(ReadError) -> Bool {
+    while bytes.count <= limit {
+      let part: Bytes = try read()
+      if part.isEmpty { return true }
+      bytes += part
+    }
+    return false
   }
 }
 
 extension ByteSource {
-  /// Appends until the stream ends or `bytes` holds more than `limit`. Returns whether it ended.
-  func append(to bytes: inout [UInt8], limit: Int) throws(ReadError) -> Bool {
-    var buffer = [UInt8](repeating: 0, count: 32 << 10)
-    while bytes.count <= limit {
-      let count = try read(into: &buffer)
-      if count == 0 { return true }
-      bytes.append(contentsOf: buffer[..<count])
+  init(_ file: FileDescriptor) {
+    self.init { () throws(ReadError) in
+      do throws(SystemError) { return try file.read() } catch { throw .system(error) }
     }
-    return false
   }
 }

@@ -1,6 +1,8 @@
 import Messages
 
 /// Reads the rows of delimited UTF-8 text with RFC 4180 quoting and any line ending.
+///
+/// Unlike SwiftCSV, it keeps the range of each cell, so that a gradebook is filled in place.
 struct CSVReader {
   /// A row as positions in the text, so that a cell can be replaced without touching the others.
   struct Row: Sendable {

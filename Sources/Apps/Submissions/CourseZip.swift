@@ -1,4 +1,5 @@
 import Messages
+import Platform
 
 /// A zipped lesson or course, read into memory. Nothing is unpacked to the disk.
 package struct CourseZip: Sendable {
@@ -20,9 +21,13 @@ package struct CourseZip: Sendable {
   /// The name of the innermost folder that was removed from the paths, if any.
   package private(set) var name: String?
 
-  package init(bytes: [UInt8]) throws(Refusal) {
+  package init(bytes: [UInt8], encoding: TextEncoding?) throws(Refusal) {
     var entries: [(names: ArraySlice<Substring>, bytes: [UInt8])]
-    do { entries = try Self.entries(in: bytes).map { ($0.split(separator: "/")[...], $1) } } catch {
+    do {
+      entries = try Self.entries(in: bytes, encoding: encoding).map {
+        ($0.split(separator: "/")[...], $1)
+      }
+    } catch {
       throw error as? Refusal ?? Refusal(text: (error as? ReadError ?? .corruptZip).message)
     }
     while let top = entries.first?.names.first,
@@ -39,22 +44,23 @@ package struct CourseZip: Sendable {
     }
   }
 
-  private static func entries(in bytes: [UInt8]) throws -> [String: [UInt8]] {
-    let archive = try ZipArchive(bytes: bytes)
+  private static func entries(in bytes: [UInt8], encoding: TextEncoding?) throws -> [String:
+    [UInt8]]
+  {
+    let archive = try ZipArchive(.bytes(bytes), encoding: encoding)
     let budget = ArchiveBudget(
       quota: SubmissionLimits.Quota(entries: entryLimit, inflatedBytes: byteLimit), parent: nil)
     var entries: [String: [UInt8]] = [:]
-    while let entry = try archive.nextEntry() {
-      try budget.charge(entries: 1)
-      let names: [Substring] = entry.name.split(separator: "/")
+    while let entry = try archive.nextEntry(charging: budget) {
+      let names: [Substring] = entry.name.text.split(separator: "/")
       func refusal(_ english: String, _ chinese: String) -> Refusal {
-        let shown: String = String(entry.name.prefix(80)).debugDescription
+        let shown: String = String(entry.name.text.prefix(80)).debugDescription
         return Refusal(text: Text("\(shown): \(english)", "\(shown)：\(chinese)"))
       }
       if entry.isAbsolute || names.contains("..") {
         throw refusal("the path leads out of the zip", "路径指向 zip 之外")
       }
-      guard entry.name.utf8.count <= pathBytes, names.count <= depthLimit else {
+      guard entry.name.text.utf8.count <= pathBytes, names.count <= depthLimit else {
         throw refusal(
           "a path can have \(pathBytes) bytes and \(depthLimit) levels",
           "路径最长 \(pathBytes) 字节，最多 \(depthLimit) 层")
@@ -66,9 +72,9 @@ package struct CourseZip: Sendable {
       }
       if entry.isSymbolicLink { throw refusal("a zip cannot have symbolic links", "zip 中不能有符号链接") }
       var content: [UInt8] = []
-      _ = try ZipEntryStream(entry: entry, archive: archive, budget: budget).append(
+      _ = try archive.content(of: entry, charging: budget).append(
         to: &content, limit: byteLimit)
-      guard entries.updateValue(content, forKey: entry.name) == nil else {
+      guard entries.updateValue(content, forKey: entry.name.text) == nil else {
         throw refusal("the zip has this path twice", "zip 中此路径出现了两次")
       }
     }

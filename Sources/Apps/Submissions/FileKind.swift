@@ -2,14 +2,14 @@ import Platform
 
 /// The type of a file, judged from its first bytes.
 enum FileKind: Equatable {
-  case zip, transcript, other
+  case zip, emptyZip, transcript, other
   case unsupportedArchive(String)
 
   static let prefixLength: Int = 64 << 10
 
   private static let signatures: [(offset: Int, bytes: [UInt8], kind: FileKind)] = [
     (0, Array("PK\u{3}\u{4}".utf8), .zip),
-    (0, Array("PK\u{5}\u{6}".utf8), .zip),
+    (0, Array("PK\u{5}\u{6}".utf8), .emptyZip),
     (0, Array("PK\u{7}\u{8}".utf8), .zip),
     (0, Array("Rar!\u{1A}".utf8), .unsupportedArchive("rar")),
     (0, [0x37, 0x7A, 0xBC, 0xAF], .unsupportedArchive("7z")),
@@ -28,7 +28,11 @@ enum FileKind: Equatable {
 
   /// Recognizes an asciicast header or, if that is damaged, a kubestep record in the first lines.
   private static func isTranscript(_ prefix: [UInt8]) -> Bool {
-    let lines = TextDecoding.repairedUTF8(prefix).split(maxSplits: 16) { $0 == 0x0A || $0 == 0x0D }
+    let text: String? = try? TextEncoding(of: prefix, declared: nil).decode(
+      prefix, allowsCutEnd: true)
+    let lines = (text.map { Array($0.utf8) } ?? prefix).split(maxSplits: 16) {
+      $0 == 0x0A || $0 == 0x0D
+    }
     guard let first = lines.first else { return false }
     return isHeader(compact(first)) || lines.contains { isKubestepEvent(compact($0.prefix(64))) }
   }

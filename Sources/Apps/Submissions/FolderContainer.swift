@@ -42,7 +42,8 @@ final class FolderContainer: Container {
       do { file = try .open(path, options + [.noControllingTerminal]) } catch {
         throw .system(error)
       }
-      return try .read(file, at: location, origin: status.isRegular ? .regularFile(path) : .pipe)
+      return try .read(
+        ByteSource(file), at: location, origin: status.isRegular ? .regularFile(path) : .pipe)
     } catch {
       return .unreadable(error, at: location)
     }
@@ -50,7 +51,7 @@ final class FolderContainer: Container {
 
   func next() -> Item? {
     guard let name = names.popFirst() else { return nil }
-    let child = location.appending(FileNameDecoding.decode(name))
+    let child = location.appending(FileName(name, declared: location.encoding))
     let suffix: [CChar] = ([UInt8(ascii: "/")] + name + [0]).map(CChar.init(truncatingIfNeeded:))
     return Self.item(path: path.dropLast() + suffix, at: child, parent: self)
   }

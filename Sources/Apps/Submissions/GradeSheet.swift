@@ -1,4 +1,5 @@
 import Messages
+import Platform
 
 /// A Moodle grading worksheet or a Canvas gradebook. Filling it in changes only the grade and
 /// feedback cells, and preserves all other bytes.

@@ -1,4 +1,5 @@
 import Messages
+import Platform
 
 /// A folder or zip that is being traversed.
 protocol Container: AnyObject {
@@ -27,7 +28,7 @@ enum Item {
 
   /// Classifies a file by its first bytes, and reads the rest only if it is needed.
   static func read(
-    _ source: some ByteSource, at location: Location, origin: Origin
+    _ source: ByteSource, at location: Location, origin: Origin
   ) throws(ReadError) -> Item {
     var bytes: [UInt8] = []
     let isComplete = try source.append(to: &bytes, limit: FileKind.prefixLength)
@@ -37,23 +38,29 @@ enum Item {
     }
 
     switch FileKind(prefix: bytes) {
+    case .emptyZip: return rejected(SkipReason.emptyZip, at: location)
     case .zip:
       let archive: ZipArchive
       if case .regularFile(let path) = origin {
-        archive = try ZipArchive(path: path)
+        archive = try ZipArchive(.file(path), encoding: location.encoding)
       } else {
         let limit = SubmissionLimits.nestedZipBytes
-        archive = try ZipArchive(bytes: readAll(limit: limit, or: .zipTooLarge))
+        archive = try ZipArchive(
+          .bytes(readAll(limit: limit, or: .zipTooLarge)), encoding: location.encoding)
       }
-      if archive.isDocument() { return rejected(SkipReason.document, at: location) }
+      if archive.isDocument { return rejected(SkipReason.document, at: location) }
       return .container(try ZipContainer(archive: archive, location: location, origin: origin))
     case .unsupportedArchive(let format) where !location.expectsTranscript:
       return skipped(SkipReason.unsupportedArchive(format), at: location)
     case .other where !location.expectsTranscript:
       return skipped(bytes.isEmpty ? SkipReason.emptyFile : SkipReason.notTranscript, at: location)
     case .transcript, .unsupportedArchive, .other:
-      let text = try readAll(limit: SubmissionLimits.transcriptBytes, or: .transcriptTooLarge)
-      return .file(location.submission(.transcript(TextDecoding.repairedUTF8(text))))
+      let file = try readAll(limit: SubmissionLimits.transcriptBytes, or: .transcriptTooLarge)
+      do {
+        let encoding = TextEncoding(of: file, declared: location.encoding)
+        let text: String = try encoding.decode(file, allowsCutEnd: true)
+        return .file(location.submission(.transcript(Array(text.utf8))))
+      } catch { throw .notText(error) }
     }
   }
 

@@ -1,7 +1,12 @@
+import Platform
+
 /// The position of a file relative to the command-line argument under which it was found.
 struct Location {
   let argument: String
+  /// That of the files and names that are not UTF-8.
+  var encoding: TextEncoding?
   var components: [String] = []
+  var hasUndecodedName: Bool = false
 
   var isArgument: Bool { components.isEmpty }
 
@@ -16,9 +21,12 @@ struct Location {
     components.last ?? argument.split(separator: "/").last.map(String.init) ?? argument
   }
 
-  func appending(_ path: String) -> Location {
-    let names = path.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
-    return Location(argument: argument, components: components + names)
+  func appending(_ name: FileName) -> Location {
+    var child: Location = self
+    child.components += name.text.split(separator: "/", omittingEmptySubsequences: false).map(
+      String.init)
+    child.hasUndecodedName = hasUndecodedName || !name.isDecoded
+    return child
   }
 
   func submission(_ content: Submission.Content) -> Submission {
@@ -28,7 +36,7 @@ struct Location {
     let inCollection = (moodleNames + components).joined(separator: "/")
     return Submission(
       path: path, pathInCollection: inCollection.isEmpty && isArgument ? name : inCollection,
-      content: content)
+      content: content, warning: hasUndecodedName ? FileName.warning : nil)
   }
 
   /// The argument's path components from a student's Moodle folder on, as with `grade download/*`;

@@ -4,8 +4,8 @@ import Platform
 /// Why a file, folder or zip entry could not be read.
 enum ReadError: Error {
   case system(SystemError)
-  case corruptZip, corruptEntry, checksumMismatch, encrypted
-  case unsupportedCompression(method: Int)
+  case corruptZip, corruptEntry, encrypted
+  case notText(TextEncoding.Mismatch)
   case transcriptTooLarge, zipTooLarge, zipTooDeep, folderTooDeep
   case tooManyEntries(limit: Int)
   case tooManyBytes(limit: Int)
@@ -23,14 +23,12 @@ enum ReadError: Error {
       return Text("the zip is corrupt or incomplete", "zip 文件已损坏或不完整")
     case .corruptEntry:
       return Text("the zip entry is corrupt", "zip 中的该文件已损坏")
-    case .checksumMismatch:
-      return Text("the zip entry is corrupt (CRC mismatch)", "zip 中的该文件已损坏（CRC 校验失败）")
     case .encrypted:
       return Text("the zip entry is encrypted; unpack it first", "zip 中的该文件已加密，请先解压")
-    case .unsupportedCompression(let method):
+    case .notText(let error):
       return Text(
-        "unsupported zip compression method \(method); unpack it first",
-        "不支持 zip 压缩方法 \(method)，请先解压")
+        "line \(error.line): \(error.message.english)", "第 \(error.line) 行：\(error.message.chinese)"
+      )
     case .transcriptTooLarge:
       let limit = Self.size(SubmissionLimits.transcriptBytes)
       return Text("exceeds the transcript size limit of \(limit)", "超过记录文件的大小上限（\(limit)）")

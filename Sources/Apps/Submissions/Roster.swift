@@ -1,4 +1,5 @@
 import Messages
+import Platform
 
 /// The students of a class, read from a CSV file.
 package struct Roster: Sendable {
@@ -42,18 +43,11 @@ package struct Roster: Sendable {
   /// True for a gradebook that Canvas exported.
   package var isCanvas: Bool { directory.hasCanvasIDs }
 
-  /// - Parameter encoding: nil to detect it.
+  /// - Parameter encoding: that of the file, if it is not UTF-8.
   package init(bytes: [UInt8], encoding: TextEncoding? = nil) throws(RosterError) {
     let table = try RosterTable(bytes: bytes, encoding: encoding)
     var students: [Student] = []
     var warnings: [Text] = []
-    if table.encoding.isGuess {
-      let name = table.encoding.name
-      warnings.append(
-        Text(
-          "read as \(name); if names look wrong, use --encoding",
-          "已按 \(name) 编码读取；如果姓名显示有误，请使用 --encoding"))
-    }
     if let line = table.totalLine {
       warnings.append(Text("line \(line): ignored a row of totals", "第 \(line) 行：已忽略合计行"))
     }

@@ -1,4 +1,5 @@
 import Messages
+import Platform
 
 /// Finds the encoding, delimiter and header of a roster file and reads the rows below the header.
 struct RosterTable: Sendable {
@@ -31,12 +32,10 @@ struct RosterTable: Sendable {
         "名单是工作簿（.xlsx、.xls、.ods）或 zip 文件，请另存为 CSV")
       throw RosterError(line: nil, message: message)
     }
-    let encoding = try TextEncoding(of: bytes, declared: declared)
-    guard let text = encoding.decode(bytes), !text.contains(0) else {
-      let message = Text(
-        "the file is not \(encoding.name) text; name its encoding with --encoding, or save it as CSV UTF-8",
-        "文件不是 \(encoding.name) 编码的文本；请用 --encoding 指定编码，或另存为 CSV UTF-8")
-      throw RosterError(line: nil, message: message)
+    let encoding = TextEncoding(of: bytes, declared: declared)
+    let text: [UInt8]
+    do { text = Array(try encoding.decode(bytes).utf8) } catch {
+      throw RosterError(line: error.line, message: error.message)
     }
     var found = try Self.findHeader(in: text)
     self.encoding = encoding

@@ -15,11 +15,16 @@ package struct Submission: Sendable {
   /// It starts at a Moodle student folder if the argument has one.
   package let pathInCollection: String
   package let content: Content
+  /// A problem that does not keep the file from being graded.
+  package let warning: Text?
 
   /// True for a file that macOS adds to a folder or a zip.
-  package var isMetadata: Bool { Location(argument: "").appending(path).isMacOSMetadata }
+  package var isMetadata: Bool {
+    Location(argument: "").appending(FileName(text: path, isDecoded: true)).isMacOSMetadata
+  }
 
-  package init(path: String, pathInCollection: String, content: Content) {
+  package init(path: String, pathInCollection: String, content: Content, warning: Text? = nil) {
+    self.warning = warning
     self.path = path
     self.pathInCollection = pathInCollection
     self.content = content

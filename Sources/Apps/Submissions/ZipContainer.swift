@@ -23,8 +23,7 @@ final class ZipContainer: Container {
   func next() -> Item? {
     if isFinished { return nil }
     do {
-      while let entry = try archive.nextEntry() {
-        try budget.charge(entries: 1)
+      while let entry = try archive.nextEntry(charging: budget) {
         if entry.isFolder { continue }
         hasFiles = true
         return item(for: entry)
@@ -47,7 +46,7 @@ final class ZipContainer: Container {
     }
     do {
       let budget = entryBudget(components)
-      let stream = try ZipEntryStream(entry: entry, archive: archive, budget: budget)
+      let stream = try archive.content(of: entry, charging: budget)
       return try .read(stream, at: child, origin: .zip(depth: depth, budget: budget))
     } catch {
       return .unreadable(error, at: child)

@@ -1,20 +1,10 @@
+import Tree
+
 extension String {
   /// The text escaped as HTML, without the tabs, line breaks and double quotes that are special in
   /// Anki's import files.
   package var escapingHTML: String {
-    var result = ""
-    for scalar in unicodeScalars {
-      switch scalar {
-      case "&": result += "&amp;"
-      case "<": result += "&lt;"
-      case ">": result += "&gt;"
-      case "\"": result += "&quot;"
-      case "\n": result += "<br>"
-      case "\t": result += "    "
-      default: result.unicodeScalars.append(scalar)
-      }
-    }
-    return result
+    htmlEscaped.replacing("\t", with: "    ").utf8Lines.map(\.text).joined(separator: "<br>")
   }
 
   package var escapingMarkdown: String {

@@ -82,7 +82,7 @@ package struct TextLoader {
       path = candidates.first { files?.has($0) == true } ?? path
     }
     imagePaths.append(path)
-    guard let bytes = files?.read(path)?.fileBytes else {
+    guard let bytes = files?.read(path)?.bytes else {
       return "not found in the lesson's folder"
     }
     guard bytes.count <= min(budget, Self.imageLimit) else {

@@ -1,4 +1,5 @@
 import Simulation
+import Tree
 
 /// Everything that programs have written, by disk name. A *disk* is any writable store: a machine's
 /// file system, a container's writable layer or a volume.
@@ -46,12 +47,12 @@ package struct Disks: Sendable {
   package mutating func make(_ change: FileChange) {
     switch change {
     case .set(let location, let entry): self[location.disk, location.path] = entry
-    case .append(let location, let text, let time):
-      guard case .node(var node)? = self[location.disk, location.path], let before = node.text
+    case .append(let location, let bytes, let time):
+      guard case .node(var node)? = self[location.disk, location.path], let before = node.bytes
       else {
-        return self[location.disk, location.path] = .node(FileNode(.text(text), changed: time))
+        return self[location.disk, location.path] = .node(FileNode(.bytes(bytes), changed: time))
       }
-      node.content = .text(before + text)
+      node.content = .bytes(before + bytes)
       node.changed = time
       self[location.disk, location.path] = .node(node)
     }
@@ -72,6 +73,6 @@ package struct FileLocation: Hashable, Sendable {
 /// A change that a program makes.
 package enum FileChange: Sendable {
   case set(FileLocation, FileEntry)
-  /// Appends text to a file. `time` is the modification time, in Unix seconds.
-  case append(FileLocation, String, time: Int64)
+  /// Appends to a file. `time` is the modification time, in Unix seconds.
+  case append(FileLocation, Bytes, time: Int64)
 }

@@ -1,23 +1,29 @@
 import Simulation
+import Tree
 
 /// A file, a folder or a symbolic link, with its owner and mode.
 package struct FileNode: Hashable, Sendable {
   package enum Content: Hashable, Sendable {
-    case text(String)
+    case bytes(Bytes)
     /// A regular file from the real disk, which can be copied without being read.
     case deferred(DeferredFile)
     case folder
     case link(String)
+
+    package static func text(_ text: String) -> Content { .bytes(text.bytes) }
+
+    /// The text of a regular file. Nil for a deferred one, which stays unread.
+    package var storedText: String? { if case .bytes(let bytes) = self { bytes.text } else { nil } }
   }
 
   private enum Storage: Hashable, Sendable {
     case stored(Content)
-    case generated(Deferred<String>)
+    case generated(Deferred<Bytes>)
 
     var content: Content {
       switch self {
       case .stored(let content): content
-      case .generated(let text): .text(text.value)
+      case .generated(let bytes): .bytes(bytes.value)
       }
     }
 
@@ -58,7 +64,7 @@ package struct FileNode: Hashable, Sendable {
       mode
       ?? {
         switch content {
-        case .text, .deferred: 0o644
+        case .bytes, .deferred: 0o644
         case .folder: 0o755
         case .link: 0o777
         }
@@ -74,7 +80,7 @@ package struct FileNode: Hashable, Sendable {
     generating text: @escaping @Sendable () -> String
   ) {
     self.init(.text(""), user: user, group: group, mode: mode, changed: changed)
-    storage = .generated(Deferred(text))
+    storage = .generated(Deferred { text().bytes })
   }
 
   package static let folder = FileNode(.folder)
@@ -86,19 +92,22 @@ package struct FileNode: Hashable, Sendable {
 
   /// Reads a regular file, which puts a deferred one into the transcript. Prefer `isFile`, `size`
   /// and `fingerprint`.
-  package var text: String? {
+  package var bytes: Bytes? {
     switch content {
-    case .text(let text): text
-    case .deferred(let file): file.read()
+    case .bytes(let bytes): bytes
+    case .deferred(let file): file.read()?.bytes
     case .folder, .link: nil
     }
   }
+
+  /// Like `bytes`, for a program that reads text.
+  package var text: String? { bytes?.text }
 
   /// A value that identifies a regular file's content, for digests and comparisons. Unlike `text`,
   /// it does not read a deferred file.
   package var fingerprint: String? {
     switch content {
-    case .text(let text): text
+    case .bytes(let bytes): bytes.text
     case .deferred(let file): "\0" + file.metadata.version
     case .folder, .link: nil
     }
@@ -114,7 +123,7 @@ package struct FileNode: Hashable, Sendable {
   /// The size in bytes, as `ls -l` shows it.
   package var size: Int {
     switch content {
-    case .text(let text): nominalSize ?? diskSize ?? text.utf8.count
+    case .bytes(let bytes): nominalSize ?? diskSize ?? bytes.count
     case .deferred(let file): file.metadata.size
     case .folder: diskSize ?? 4096
     case .link(let target): target.utf8.count

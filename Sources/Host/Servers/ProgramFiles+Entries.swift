@@ -10,7 +10,7 @@ package struct ServerFile: Sendable {
   package var isReadable: Bool { isPermitted && (isFolder || node.text != nil) }
   package var isFolder: Bool { node.isFolder }
   package var text: String { node.text ?? "" }
-  package var bytes: [UInt8] { Array(text.utf8) }
+  package var bytes: [UInt8] { text.bytes }
   /// Seconds since 1970.
   package var modified: Int64 { node.changed }
 }

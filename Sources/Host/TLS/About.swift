@@ -6,3 +6,5 @@
 //
 // Start with `Certificate` and `Trust` for verification. A handshake runs `ClientHello`,
 // `SecureIdentity.answer` and `ServerFlight`, which leave a `SecureSession` on each side.
+//
+// swift-crypto cannot derive an RSA key from a seed, which a replay needs.

@@ -9,15 +9,15 @@ enum DockerArchive {
 
   // MARK: Writing
 
-  static func text(_ images: [(image: DockerImage, tags: [String])]) -> String {
-    var blobs: [String: String] = [:]
+  static func bytes(_ images: [(image: DockerImage, tags: [String])]) -> Bytes {
+    var blobs: [String: Bytes] = [:]
     var manifests: [Value] = []
     var index: [Value] = []
     for (image, tags) in images {
       let id = String(image.id.dropFirst(7))
-      blobs[id] = configuration(of: image).json()
+      blobs[id] = configuration(of: image).json().bytes
       let layers = image.layers.filter { !$0.isEmpty }
-      for layer in layers { blobs[String(layer.digest.dropFirst(7))] = archive(of: layer).text }
+      for layer in layers { blobs[String(layer.digest.dropFirst(7))] = archive(of: layer).bytes }
       manifests.append([
         "Config": .string("blobs/sha256/" + id), "RepoTags": .array(tags.map { .string($0) }),
         "Layers": .array(layers.map { .string("blobs/sha256/\($0.digest.dropFirst(7))") }),
@@ -45,18 +45,18 @@ enum DockerArchive {
     var result = TarArchive([
       TarArchive.Entry("blobs", .folder), TarArchive.Entry("blobs/sha256", .folder),
     ])
-    func add(_ path: String, _ text: String) {
-      result.entries.append(TarArchive.Entry(path, FileNode(.text(text))))
+    func add(_ path: String, _ bytes: Bytes) {
+      result.entries.append(TarArchive.Entry(path, FileNode(.bytes(bytes))))
     }
-    for name in blobs.keys.sortedByBytes() { add("blobs/sha256/" + name, blobs[name] ?? "") }
+    for name in blobs.keys.sortedByBytes() { add("blobs/sha256/" + name, blobs[name] ?? []) }
     let imageIndex: Value = [
       "schemaVersion": 2, "mediaType": "application/vnd.oci.image.index.v1+json",
       "manifests": .array(index),
     ]
-    add("index.json", imageIndex.json())
-    add("manifest.json", Value.array(manifests).json())
-    add("oci-layout", "{\"imageLayoutVersion\":\"1.0.0\"}")
-    return result.text
+    add("index.json", imageIndex.json().bytes)
+    add("manifest.json", Value.array(manifests).json().bytes)
+    add("oci-layout", "{\"imageLayoutVersion\":\"1.0.0\"}".bytes)
+    return result.bytes
   }
 
   private static func configuration(of image: DockerImage) -> Value {
@@ -94,16 +94,16 @@ enum DockerArchive {
   // MARK: Reading
 
   static func images(
-    in text: String
+    in bytes: Bytes
   ) -> Result<[(image: DockerImage, tags: [String])], DockerArchiveError> {
-    guard let archive = TarArchive(parsing: text) else {
+    guard let archive = TarArchive(parsing: bytes) else {
       return .failure(DockerArchiveError(text: "archive/tar: invalid tar header"))
     }
     // Docker unpacks the archive, so `./manifest.json` is the same member.
-    func member(_ path: String) -> String? {
-      archive.entries.first { $0.path == path || $0.path == "./" + path }?.node.text
+    func member(_ path: String) -> Bytes? {
+      archive.entries.first { $0.path == path || $0.path == "./" + path }?.node.bytes
     }
-    func json(_ path: String) -> Value? { member(path).flatMap { try? Value(json: $0) } }
+    func json(_ path: String) -> Value? { member(path).flatMap { try? Value(json: $0.text) } }
     guard let manifests = json("manifest.json")?.array else {
       return .failure(
         DockerArchiveError(text: "invalid archive: does not contain a manifest.json"))
@@ -125,7 +125,7 @@ enum DockerArchive {
         if entry["empty_layer"]?.bool == true { return layer }
         layer.digest = digests.popFirst() ?? ""
         layer.size = manifest["LayerSources"]?[layer.digest]?["size"]?.int ?? 0
-        layer.files = files(in: member("blobs/sha256/" + layer.digest.dropFirst(7)) ?? "")
+        layer.files = files(in: member("blobs/sha256/" + layer.digest.dropFirst(7)) ?? [])
         return layer
       }
       let base =
@@ -142,9 +142,9 @@ enum DockerArchive {
     (try? Timestamp(parsing: value?.string ?? ""))?.seconds ?? 0
   }
 
-  private static func files(in text: String) -> FileTree {
+  private static func files(in bytes: Bytes) -> FileTree {
     var tree = FileTree()
-    for entry in TarArchive(parsing: text)?.entries ?? [] {
+    for entry in TarArchive(parsing: bytes)?.entries ?? [] {
       let (folder, name) = FilePath.split("/" + entry.path)
       if name.hasPrefix(".wh.") {
         tree[folder + "/" + name.dropFirst(4)] = .hidden
@@ -158,8 +158,8 @@ enum DockerArchive {
 
 extension DockerImage {
   /// True for an archive that a real Docker engine saved. Its programs cannot be simulated.
-  package static func isForeignArchive(_ text: String) -> Bool {
-    let entries = TarArchive(parsing: text)?.entries ?? []
+  package static func isForeignArchive(_ bytes: Bytes) -> Bool {
+    let entries = TarArchive(parsing: bytes)?.entries ?? []
     let index = entries.first { $0.path.trimmingPrefix("./") == "index.json" }?.node.text ?? ""
     return entries.contains { $0.path.trimmingPrefix("./") == "manifest.json" }
       && !index.contains(DockerArchive.baseName)
@@ -195,11 +195,11 @@ extension DockerEngine {
         chosen.append((image, tags))
       }
     }
-    return .text(DockerArchive.text(chosen))
+    return .archive(DockerArchive.bytes(chosen))
   }
 
-  mutating func load(_ text: String) -> DockerResponse {
-    switch DockerArchive.images(in: text) {
+  mutating func load(_ bytes: Bytes) -> DockerResponse {
+    switch DockerArchive.images(in: bytes) {
     case .failure(let problem): return .failure(500, problem.text)
     case .success(let found):
       var lines: [String] = []

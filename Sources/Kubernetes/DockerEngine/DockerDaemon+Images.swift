@@ -97,13 +97,13 @@ extension DockerDaemon {
       }
     }
     add("")
-    return .text(archive.text)
+    return .archive(archive.bytes)
   }
 
   private static func importFiles(
-    _ text: String, _ options: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
+    _ bytes: Bytes, _ options: DockerCommit, on engine: Int, _ env: inout some DockerEnvironment
   ) -> DockerResponse {
-    guard let archive = TarArchive(parsing: text) else {
+    guard let archive = TarArchive(parsing: bytes) else {
       return .failure(500, "archive/tar: invalid tar header")
     }
     var layer = DockerLayer()
@@ -111,7 +111,7 @@ extension DockerDaemon {
       layer.files[FilePath.absolute(entry.path, in: "/")] = .node(entry.node)
     }
     layer.size = DockerLayer.size(of: layer.files)
-    layer.digest = "sha256:" + SHA256.hex(of: text)
+    layer.digest = "sha256:" + SHA256.hex(of: bytes.text)
     var options = options
     if options.comment.isEmpty { options.comment = "Imported from -" }
     return addImage(

@@ -44,7 +44,7 @@ extension DockerEngine {
       return .images(unused)
     case .commitImage(let image, let tags): return add(image, tags: tags)
     case .save(let names): return save(names)
-    case .load(let text): return load(text)
+    case .load(let bytes): return load(bytes)
     case .transfer(var image, let tags):
       image.tags = []
       image.digests = []

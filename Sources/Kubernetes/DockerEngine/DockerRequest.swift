@@ -1,6 +1,7 @@
 import Files
 import Resources
 import Simulation
+import Tree
 
 /// A request to a machine's Docker engine. The cases follow the endpoints of the Engine API
 /// (v1.50).
@@ -20,12 +21,12 @@ package enum DockerRequest: Sendable {
   case commit(String, DockerCommit)
   /// Writes images to an archive, which `load` reads.
   case save([String])
-  case load(String)
+  case load(Bytes)
   /// Loads another engine's image without an archive, which would read all its files.
   case transfer(DockerImage, tags: [String])
   /// Writes a container's files to an archive, which `importFiles` turns into an image.
   case export(String)
-  case importFiles(String, DockerCommit)
+  case importFiles(Bytes, DockerCommit)
   case containers
   case container(String)
   case create(DockerCreateOptions)
@@ -168,6 +169,7 @@ package struct DockerCommit: Hashable, Sendable {
 package enum DockerResponse: Sendable {
   case done
   case text(String)
+  case archive(Bytes)
   case names([String])
   case image(DockerImage)
   case images([DockerImage])

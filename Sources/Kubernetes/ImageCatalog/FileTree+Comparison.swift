@@ -6,8 +6,8 @@ import Hashing
 extension FileNode {
   package func hasSameContent(as other: FileNode?) -> Bool {
     switch (content, other?.content) {
-    case (.deferred(let file), .text(let text)?), (.text(let text), .deferred(let file)?):
-      file.metadata.version == SHA256.hex(of: text)
+    case (.deferred(let file), .bytes(let bytes)?), (.bytes(let bytes), .deferred(let file)?):
+      file.metadata.version == SHA256.hex(of: bytes.text)
     case (.deferred, .deferred?): fingerprint == other?.fingerprint
     default: content == other?.content
     }

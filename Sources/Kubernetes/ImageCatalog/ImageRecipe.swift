@@ -1,4 +1,5 @@
 import Files
+import Hashing
 import Resources
 
 /// One repository of the catalog, from which the image for each of its tags is derived. An image
@@ -160,9 +161,7 @@ package final class ImageRecipe: Sendable {
   /// Returns the compressed size in bytes. An FNV-1a hash of the name varies it slightly by tag, as
   /// real sizes do.
   func size(of tag: String, isSmall: Bool) -> Int64 {
-    var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-    for byte in repository.utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
-    for byte in tag.utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
+    let hash: UInt64 = FNV.hash64((repository + tag).utf8)
     return (isSmall ? smallMegabytes : megabytes) * 1_000_000 + Int64(hash % 900_000)
   }
 }

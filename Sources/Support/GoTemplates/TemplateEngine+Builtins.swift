@@ -140,7 +140,7 @@ extension TemplateEngine {
     switch value {
     case .string(let text), .bytes(let text):
       try spend(text.utf8.count)
-      return text.fileBytes.count
+      return text.bytes.count
     case .list(let list): return list.items.count
     case .map(let map) where !map.type.isStruct: return map.count
     case .null: throw .function("len of nil pointer")
@@ -166,7 +166,7 @@ extension TemplateEngine {
       return list.items[index]
     case .string(let text), .bytes(let text):
       try spend(text.utf8.count)
-      let bytes: [UInt8] = text.fileBytes
+      let bytes: [UInt8] = text.bytes
       let index: Int = try position(key, upTo: bytes.count)
       guard index < bytes.count else { throw .function("reflect: string index out of range") }
       return .int64(Int64(bytes[index]))

@@ -16,7 +16,7 @@ extension TemplateEngine {
       return text
     case .bytes(let text):
       try spend(elements: text.utf8.count)
-      return "[" + text.fileBytes.map { String($0) }.joined(separator: " ") + "]"
+      return "[" + text.bytes.map { String($0) }.joined(separator: " ") + "]"
     case .time(let time): return time.formatted("%Y-%m-%d %H:%M:%S +0000 UTC")
     case .list(let list):
       try spend(elements: list.items.count)
@@ -47,7 +47,7 @@ extension TemplateEngine {
       return .string(text)
     case .bytes(let text):
       try spend(text.utf8.count)
-      return .string(isForJSON ? Base64.encoded(text.fileBytes) : text)
+      return .string(isForJSON ? Base64.encoded(text.bytes) : text)
     case .time(let time): return .string(isForJSON ? time.text : try printed(value))
     case .list(let list):
       try check(depth: depth)

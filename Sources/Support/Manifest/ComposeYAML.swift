@@ -7,7 +7,7 @@ package enum ComposeYAML {
 
   package static func documents(in text: String) throws(YAMLError) -> [Value] {
     var documents: [Value] = []
-    for tree in try YAMLComposer.composeStream(text.fileBytes) {
+    for tree in try YAMLComposer.composeStream(text.bytes) {
       documents.append(try YAMLResolver.composeValue(of: tree))
     }
     return documents
@@ -15,7 +15,7 @@ package enum ComposeYAML {
 
   /// The line of a path in the first document, or of its nearest parent.
   package static func line(of path: String, in text: String) -> Int? {
-    (try? YAMLComposer.composeStream(text.fileBytes))?.first.flatMap {
+    (try? YAMLComposer.composeStream(text.bytes))?.first.flatMap {
       YAMLPositions($0).position(of: path)?.line
     }
   }

@@ -16,7 +16,7 @@ package struct Manifest: Sendable {
   /// Reads a file that goes straight to go-yaml, as kustomize's files and patch files do. Bytes that are not UTF-8 are an
   /// error, and in UTF-16 the `---` between documents goes unnoticed, so only the first is read.
   package init(yamlFile text: String) throws(ManifestError) {
-    let reader = Manifest.readingYAML(text.decodingByteOrderMark.fileBytes)
+    let reader = Manifest.readingYAML(text.decodingByteOrderMark.bytes)
     if var error = reader.error {
       error.message = error.message.replacing("error converting YAML to JSON: ", with: "")
       throw error
@@ -35,7 +35,7 @@ package struct Manifest: Sendable {
     // kubectl decodes every file with `unicode.BOMOverride` over a UTF-8 decoder.
     let decoded = text.decodingByteOrderMark
     let bytes = Array(
-      (decoded.isValidUTF8 ? decoded : String(decoding: decoded.fileBytes, as: UTF8.self)).utf8)
+      (decoded.isValidUTF8 ? decoded : String(decoding: decoded.bytes, as: UTF8.self)).utf8)
     let first = bytes.first { ![0x20, 0x09, 0x0A, 0x0D].contains($0) }
     return first == UInt8(ascii: "{") ? readingJSON(bytes, fallsBackToYAML) : readingYAML(bytes)
   }

@@ -3,7 +3,7 @@ import Tree
 /// Converts YAML 1.2 to JSON with the keys in their original order, which `Value` does not keep.
 package enum OrderedYAML {
   package static func json(ofDocumentsIn text: String) throws(YAMLError) -> [String] {
-    try YAMLComposer.composeStream(text.fileBytes).map { tree throws(YAMLError) in
+    try YAMLComposer.composeStream(text.bytes).map { tree throws(YAMLError) in
       json(try YAMLResolver.value(of: tree, keepsWords: true), tree.root, tree)
     }
   }

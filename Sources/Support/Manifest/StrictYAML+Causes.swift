@@ -6,7 +6,10 @@ extension StrictYAML {
     if text.isValidUTF8, !text.utf8.contains(0) { return nil }
     let index = text.scannedLines.firstIndex { !$0.isValidUTF8 || $0.utf8.contains(0) }
     return StrictYAMLError(
-      line: index.map { $0 + 1 }, problem: "this line is not UTF-8 text: save the file as UTF-8")
+      line: index.map { $0 + 1 },
+      problem:
+        "this line is not UTF-8 text: save the file as UTF-8, or name its encoding, such as --encoding gb18030 or --encoding windows-1252"
+    )
   }
 
   static let fullWidthColon: String = "this key ends with a full-width colon: use `:` and a space"

@@ -3,3 +3,5 @@
 //
 // Matching counts its steps in an `Effort` instead of measuring time, so that an expensive pattern
 // stops at the same point on every machine. Back-references are not supported.
+//
+// Swift's `Regex` backtracks without a limit.

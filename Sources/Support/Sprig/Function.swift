@@ -85,7 +85,7 @@ struct Arguments {
   subscript(index: Int) -> Value { values.indices.contains(index) ? values[index] : .null }
 
   func string(_ index: Int) -> String { self[index].string ?? "" }
-  func bytes(_ index: Int) -> [UInt8] { string(index).fileBytes }
+  func bytes(_ index: Int) -> [UInt8] { string(index).bytes }
   func int(_ index: Int) -> Int { Int(clamping: self[index].int ?? 0) }
   func map(_ index: Int) -> Fields { self[index].object ?? Fields() }
 

@@ -1,4 +1,6 @@
 /// A version as Masterminds/semver v3 reads it: the `v` prefix, the minor and the patch number are optional.
+///
+/// No Swift library has Helm's constraints and error messages.
 package struct SemanticVersion: Sendable, Comparable, CustomStringConvertible {
   package var major: UInt64
   package var minor: UInt64

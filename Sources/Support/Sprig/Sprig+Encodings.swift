@@ -5,26 +5,26 @@ import Tree
 /// Encodings and checksums. As in Sprig, a decoder returns its error message as the result.
 extension Sprig {
   static let encodings: [Function] = [
-    .text("b64enc") { Base64.encoded($0.fileBytes) },
+    .text("b64enc") { Base64.encoded($0.bytes) },
     .text("b64dec") { text in
       do throws(Base64.DecodingError) {
-        return String(fileBytes: try Base64.decoding(text))
+        return (try Base64.decoding(text)).text
       } catch {
         return error.description
       }
     },
     .text("b32enc") { text in
-      let digits: [UInt8] = regrouped(text.fileBytes, from: 8, to: 5, pads: true)
+      let digits: [UInt8] = regrouped(text.bytes, from: 8, to: 5, pads: true)
       let padding = String(repeating: "=", count: (8 - digits.count % 8) % 8)
       return String(decoding: digits.map { base32[Int($0)] }, as: UTF8.self) + padding
     },
     .text("b32dec", base32Decoded),
-    .text("sha1sum") { hex(SHA1.bytes(of: $0.fileBytes)) },
-    .text("sha256sum") { hex(SHA256.bytes(of: $0.fileBytes)) },
+    .text("sha1sum") { hex(SHA1.bytes(of: $0.bytes)) },
+    .text("sha256sum") { hex(SHA256.bytes(of: $0.bytes)) },
     .text("adler32sum") { text in
       var low: Int = 1
       var high: Int = 0
-      for byte in text.fileBytes {
+      for byte in text.bytes {
         low = (low + Int(byte)) % 65521
         high = (high + low) % 65521
       }
@@ -50,7 +50,7 @@ extension Sprig {
     guard bytes.count % 8 == 0, [0, 2, 4, 5, 7].contains(digits.count % 8),
       bytes.count - digits.count < 8, bytes[digits.count...].allSatisfy({ $0 == UInt8(ascii: "=") })
     else { return message + String(digits.count) }
-    return String(fileBytes: regrouped(digits, from: 5, to: 8, pads: false))
+    return regrouped(digits, from: 5, to: 8, pads: false).text
   }
 
   /// Reads groups of `source` bits as groups of `target` bits.

@@ -88,7 +88,7 @@ extension Sprig {
   }
 
   static func string(_ bytes: ArraySlice<UInt8>) -> Value {
-    .string(String(fileBytes: Array(bytes)))
+    .string(Array(bytes).text)
   }
 
   static func joined(

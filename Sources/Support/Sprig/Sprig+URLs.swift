@@ -77,20 +77,12 @@ extension Sprig {
 
   private static func escaped(_ text: String, keeping reserved: String) -> String {
     let kept: Set<UInt8> = Set((letters + digits + "-_.~" + reserved).utf8)
-    return text.fileBytes.map { (byte: UInt8) -> String in
+    return text.bytes.map { (byte: UInt8) -> String in
       kept.contains(byte) ? String(Unicode.Scalar(byte)) : "%" + hex([byte]).uppercased()
     }.joined()
   }
 
   private static func unescaped(_ text: String) -> String? {
-    let pieces: [String] = text.pieces(separatedBy: "%")
-    var bytes: [UInt8] = pieces[0].fileBytes
-    for piece in pieces.dropFirst() {
-      guard piece.count >= 2, let byte = UInt8(piece.prefix(2), radix: 16) else {
-        return nil
-      }
-      bytes += [byte] + piece.fileBytes.dropFirst(2)
-    }
-    return String(fileBytes: bytes)
+    text.hasValidPercentEscapes ? text.percentDecoded : nil
   }
 }

@@ -1,4 +1,5 @@
-/// Base64 with padding (RFC 4648, section 4), as used for the data of Secrets.
+/// Base64 with padding (RFC 4648, section 4), as used for the data of Secrets. Foundation's decoder
+/// does not give Go's error offsets.
 public enum Base64 {
   private static let alphabet = Array(
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)

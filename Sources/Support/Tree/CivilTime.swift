@@ -1,4 +1,6 @@
 /// A date and time in UTC, in the Gregorian calendar and without leap seconds.
+///
+/// Foundation's `Calendar` is outside the pure core.
 public struct CivilTime: Hashable, Sendable {
   public var year: Int
   /// 1 to 12.

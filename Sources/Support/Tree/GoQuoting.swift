@@ -21,7 +21,7 @@ private func appendGoQuoted(_ scalar: Unicode.Scalar, to text: inout String) {
   case _ where scalar.value < 0x20 || scalar.value == 0x7F:
     text += "\\x" + scalar.value.zeroPadded(to: 2, radix: 16)
   case _ where !String(scalar).isValidUTF8:
-    for byte in String(scalar).fileBytes { text += "\\x" + byte.zeroPadded(to: 2, radix: 16) }
+    for byte in String(scalar).bytes { text += "\\x" + byte.zeroPadded(to: 2, radix: 16) }
   case _ where scalar.value < 0x10000: text += "\\u" + scalar.value.zeroPadded(to: 4, radix: 16)
   default: text += "\\U" + scalar.value.zeroPadded(to: 8, radix: 16)
   }

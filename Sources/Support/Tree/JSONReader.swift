@@ -12,6 +12,8 @@ public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
 }
 
 /// Parses JSON (RFC 8259), with the error messages of Go's `encoding/json` scanner.
+///
+/// `JSONDecoder` has other messages, and does not keep the text of a number.
 public struct JSONReader {
   private let bytes: [UInt8]
   private let maximumDepth: Int

@@ -2,6 +2,8 @@
 ///
 /// The result is minimal unless the search exceeds `maxSteps`. Everything between the common prefix
 /// and the common suffix is then one change.
+///
+/// `CollectionDifference` does not count its steps.
 package struct LineDifference {
   /// Lines that are replaced, as zero-based indices. One of the ranges may be empty.
   package struct Change: Equatable {
@@ -30,7 +32,7 @@ package struct LineDifference {
         var x: Int = rounds.last.map { Self.lastEdit(removals, after: $0).end } ?? 0
         var y: Int = x + edits - 2 * removals
         steps += 1
-        while x < old.count, y < new.count, old[x] == new[y] {
+        while x < old.count, y < new.count, old[x].hasSameBytes(as: new[y]) {
           x += 1
           y += 1
           steps += 1

@@ -3,6 +3,8 @@
 /// Wide and fullwidth characters take two columns, as do emoji, including ZWJ sequences, flags and
 /// keycaps. Combining marks, format characters and control characters, including tabs and newlines,
 /// take none. All others take one, including those of ambiguous width.
+///
+/// `wcwidth` follows the locale, on which a replay must not depend.
 package enum DisplayWidth {
   /// The columns that a text takes on one line.
   package static func of(_ text: some StringProtocol) -> Int {

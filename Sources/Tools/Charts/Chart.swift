@@ -4,7 +4,7 @@ import Tree
 package struct ChartFile: Hashable, Sendable {
   /// Relative to the chart's folder, such as `templates/service.yaml`.
   package var path: String
-  /// Binary content is encoded by `String(fileBytes:)`.
+  /// Binary content is escaped as in `Bytes.text`, because templates read files as strings.
   package var content: String
   /// For a file that has not been read yet, its location for `RenderOptions.readFile`. Such a file
   /// has an empty `content`, and is read when a template asks for it.

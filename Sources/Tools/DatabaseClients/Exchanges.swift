@@ -35,10 +35,10 @@ enum Exchanges {
     let status = try system.runTool(
       ["exchange", host, port] + (isUnixSocket ? [Exchange.unixSocket] : [])
         + (isReadinessCheck ? [Exchange.readinessCheck] : []),
-      input: Exchange.text(bytes))
+      input: bytes)
     let output = system.endCapture()
     switch status {
-    case 0?: return .bytes(Exchange.bytes(output))
+    case 0?: return .bytes(output)
     case Exchange.unknownName?: return .failure(.unknownName)
     case Exchange.refused?: return .failure(.refused)
     case nil: return .failure(.unreachable)

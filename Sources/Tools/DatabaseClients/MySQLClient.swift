@@ -2,6 +2,7 @@ import Cluster
 import Getopt
 import Servers
 import Shell
+import Tree
 
 /// The `mysql` and `mariadb` clients, which run statements from `-e`, standard input or a prompt.
 /// It also implements `mysqladmin ping`.
@@ -25,7 +26,7 @@ struct MySQLClient: Command {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if !system.hasServer("mariadbd") {
       try Exchanges.requireInstalled("mysqld", for: name, &system)
@@ -63,7 +64,7 @@ struct MySQLClient: Command {
     options.database = parsed["D"] ?? parsed.operands.first ?? ""
     if let text = parsed["e"] { return try send(text, options, &system) }
     try system.readInputToEnd()
-    if !input.isEmpty { return try send(input, options, &system) }
+    if !input.isEmpty { return try send(input.text, options, &system) }
     options.isInteractive = true
     return try runInteractively(&options, &system)
   }

@@ -3,6 +3,7 @@ import Getopt
 import Messages
 import Servers
 import Shell
+import Tree
 
 /// psql, which runs statements from `-c`, `-f`, standard input or a prompt. Each request opens a
 /// new connection.
@@ -42,7 +43,7 @@ struct PostgresClient: Command {
   ]
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.requireInstalled("postgres", for: name, &system)
     let parsed = Arguments(
@@ -78,13 +79,13 @@ struct PostgresClient: Command {
     options.isUnaligned = parsed.has("A")
     options.statements = parsed.has("l") ? ["\\l"] : parsed.all("c")
     for file in parsed.all("f") where file != "-" {
-      guard case .text(let text) = try system.find(file) else {
+      guard let text = try system.find(file).text else {
         throw .exit(1, "psql: error: \(file): No such file or directory")
       }
       options.statements.append(text)
     }
     if options.statements.isEmpty { try system.readInputToEnd() }
-    if options.statements.isEmpty, !input.isEmpty { options.statements = [input] }
+    if options.statements.isEmpty, !input.isEmpty { options.statements = [input.text] }
     if parsed.has("l"), parsed["d"] == nil, parsed.operands.isEmpty {
       options.database = "postgres"
     }
@@ -174,8 +175,8 @@ struct PostgresClient: Command {
     // The whole session: startup, password (`p`), query (`Q`) and terminate (`X`).
     var request = PostgresMessages()
     request.begin(user: options.user, database: options.database)
-    request.add("p", Array(options.password.utf8) + [0])
-    request.add("Q", Array(text.utf8) + [0])
+    request.add("p", options.password.bytes + [0])
+    request.add("Q", text.bytes + [0])
     request.add("X", [])
     switch try Exchanges.send(
       host, options.port, request.bytes, &system, isUnixSocket: options.host.isEmpty)

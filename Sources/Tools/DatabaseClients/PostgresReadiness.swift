@@ -2,13 +2,14 @@ import Cluster
 import Getopt
 import Servers
 import Shell
+import Tree
 
 /// pg_isready. Any response means that the server is ready, even one that rejects the user.
 struct PostgresReadiness: Command {
   let name = "pg_isready"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.requireInstalled("postgres", for: name, &system)
     let parsed = Arguments(

@@ -2,6 +2,7 @@ import ClientHelp
 import Cluster
 import Servers
 import Shell
+import Tree
 import Wire
 
 /// redis-cli, which runs one command from its arguments, or several from standard input or a
@@ -19,7 +20,7 @@ struct RedisClient: Command {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Exchanges.requireInstalled("redis-server", for: name, &system)
     var options = Options()
@@ -53,7 +54,7 @@ struct RedisClient: Command {
     options.command = Array(words)
     if !options.command.isEmpty { return try send(options, &system) }
     try system.readInputToEnd()
-    var lines = input.split(separator: "\n").map(String.init)[...]
+    var lines = input.text.split(separator: "\n").map(String.init)[...]
     let prompt = "\(options.host):\(options.port)> "
     while true {
       var line = lines.popFirst()
@@ -96,7 +97,7 @@ struct RedisClient: Command {
   private func send(_ options: Options, _ system: inout System) throws(Halt) -> Int32 {
     var requests = options.password.isEmpty ? [] : [["AUTH", options.password]]
     requests += [options.command, ["QUIT"]]
-    let bytes = requests.flatMap { Array(RedisReply.request($0).utf8) }
+    let bytes = requests.flatMap { RedisReply.request($0).bytes }
     switch try Exchanges.send(options.host, options.port, bytes, &system) {
     case .failure(let reason):
       system.printError(

@@ -2,6 +2,7 @@ import ClientHelp
 import Cluster
 import Flags
 import Getopt
+import Tree
 
 /// The Docker 28 command-line client. It finds the `DockerVerb` that the arguments name, parses the
 /// verb's flags and runs it.
@@ -29,7 +30,7 @@ package struct Docker: Command, DocumentedClient {
   }
 
   package func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let global: ParsedFlags
     do throws(FlagError) {

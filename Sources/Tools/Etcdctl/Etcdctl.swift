@@ -2,6 +2,7 @@ import ClientHelp
 import Cluster
 import Flags
 import Messages
+import Tree
 
 /// etcdctl 3.5 and 3.6, the command-line client for the cluster's etcd.
 package struct Etcdctl: Command, DocumentedClient {
@@ -26,7 +27,7 @@ package struct Etcdctl: Command, DocumentedClient {
   }
 
   package func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard let command = Self.command(in: arguments) else {
       let words = EtcdFlags.words(in: arguments)
@@ -74,7 +75,7 @@ package struct Etcdctl: Command, DocumentedClient {
     if command.needsEndpoint(flags), system.storeHasPeers || flags.namesRemoteEndpoints(system) {
       try connect(flags, &system)
     }
-    return try command.run(flags, input: input, &system)
+    return try command.run(flags, input: input.text, &system)
   }
 
   private static let movedToEtcdutl: [[String]] = [

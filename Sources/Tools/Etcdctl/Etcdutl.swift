@@ -1,6 +1,7 @@
 import ClientHelp
 import Cluster
 import Flags
+import Tree
 
 /// etcdutl 3.5, which inspects and restores snapshots without contacting a member.
 package struct Etcdutl: Command, DocumentedClient {
@@ -23,7 +24,7 @@ package struct Etcdutl: Command, DocumentedClient {
   }
 
   package func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let words: [String] = PartialCommandLine(
       arguments, EtcdFlags.global + commands.flatMap(\.flags)
@@ -43,6 +44,6 @@ package struct Etcdutl: Command, DocumentedClient {
       return 0
     }
     for limitation in flags.limitations { system.report(limitation) }
-    return try command.run(flags, input: input, &system)
+    return try command.run(flags, input: input.text, &system)
   }
 }

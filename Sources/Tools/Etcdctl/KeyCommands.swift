@@ -192,10 +192,10 @@ enum EtcdJSON {
 
   static func tree(_ key: StoredKey, omitsValue: Bool) -> Value {
     var tree: Value = [
-      "key": .string(Base64.encoded(key.key.utf8)), "create_revision": .int(key.createRevision),
+      "key": .string(Base64.encoded(key.key.bytes)), "create_revision": .int(key.createRevision),
       "mod_revision": .int(key.modRevision), "version": .int(key.version),
     ]
-    if !omitsValue { tree["value"] = .string(Base64.encoded(key.value.utf8)) }
+    if !omitsValue { tree["value"] = .string(Base64.encoded(key.value.bytes)) }
     if key.lease != 0 { tree["lease"] = .int(key.lease) }
     return tree
   }

@@ -72,7 +72,7 @@ struct LeaseTimeToLiveCommand: EtcdCommand {
       text = "lease \(leaseName(id)) granted with TTL(\(lease.ttl)s), remaining(\(remaining)s)"
       if flags.has("keys") {
         text += ", attached keys([\(lease.keys.joined(separator: " "))])"
-        keys = .array(lease.keys.map { .string(Base64.encoded($0.utf8)) })
+        keys = .array(lease.keys.map { .string(Base64.encoded($0.bytes)) })
       }
     }
     reply.print(

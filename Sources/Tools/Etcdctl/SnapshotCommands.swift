@@ -96,7 +96,7 @@ enum SnapshotFile {
   static func text(_ hash: String) -> String { StoreSnapshot.mark + hash + "\n" }
 
   static func read(_ file: String, _ system: inout System) throws(Halt) -> StoreSnapshot {
-    guard case .text(let text) = try system.find(file) else {
+    guard let text = try system.find(file).text else {
       throw .exit(1, "Error: stat \(file): no such file or directory")
     }
     if text.hasPrefix("etcd database") {

@@ -41,7 +41,7 @@ package struct Helm: Command {
     }
   }
 
-  package func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt)
+  package func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt)
     -> Int32
   {
     let found = Self.find(arguments)
@@ -55,7 +55,7 @@ package struct Helm: Command {
     }
     try verb.checkArgumentCount(flags.positional.count)
     if HelmLimitations.report(flags, &system) { return 1 }
-    return try verb.run(flags, input: input, &system)
+    return try verb.run(flags, input: input.text, &system)
   }
 
   /// Handles arguments that name no complete command, by printing help, an error or a limitation.

@@ -73,7 +73,7 @@ struct HelmSettings {
   func namespace(_ system: inout System) throws(Halt) -> String {
     do throws(Halt) {
       return try KubectlSession.open(
-        &system, connectionFlags, input: "", verb: Client(path: ["config"])
+        &system, connectionFlags, input: [], verb: Client(path: ["config"])
       )
       .namespace
     } catch {
@@ -93,7 +93,7 @@ struct HelmSettings {
     do throws(Halt) {
       cluster = ClusterClient(
         session: try KubectlSession.open(
-          &system, connectionFlags, input: "", verb: Client(path: ["helm"]))
+          &system, connectionFlags, input: [], verb: Client(path: ["helm"]))
       )
     } catch { throw error.wrapped(prefix) }
     defer { system = cluster.session.system }

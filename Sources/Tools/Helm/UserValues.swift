@@ -78,7 +78,7 @@ enum UserValues {
       throw ChartFailure.notSimulated("helm --values URL").halt(&system)
     }
     switch try system.find(path) {
-    case .text(let text): return text
+    case .bytes(let bytes): return bytes.text
     case .folder: throw .helm("read \(path): is a directory")
     case .missing(let reason): throw .helm("open \(path): \(reason.lowercased())")
     }

@@ -27,7 +27,7 @@ package struct Kubeadm: Command, DocumentedClient {
   }
 
   package func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if arguments.isEmpty || arguments[0] == "help" || arguments.contains("--help")
       || arguments.contains("-h")

@@ -117,7 +117,7 @@ struct KubeadmCertificates {
   private func expiry(
     of item: ClusterCertificates.Item, _ system: inout System
   ) throws(Halt) -> Int64? {
-    guard case .text(var text) = try system.find(path(of: item)) else { return nil }
+    guard var text = try system.find(path(of: item)).text else { return nil }
     if item.isKubeconfig {
       let mark = "client-certificate-data: "
       let line = text.split(separator: "\n").first { $0.contains(mark) } ?? ""

@@ -63,7 +63,7 @@ struct KubeadmReset {
     var answer = try system.readLine(prompt: prompt)
     if answer == nil {
       system.print(prompt, terminator: "")
-      answer = system.takeStandardInput()
+      answer = system.takeStandardInput().text
     }
     let word = (answer ?? "").split(whereSeparator: \.isWhitespace).first.map(String.init) ?? ""
     if !["y", "yes"].contains(word.lowercased()) {

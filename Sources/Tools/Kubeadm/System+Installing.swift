@@ -18,7 +18,7 @@ extension System {
       if case .exit = error { _ = endCapture() }
       throw error
     }
-    return (status, endCapture())
+    return (status, endCapture().text)
   }
 
   /// Logs a warning as klog does. The text starts with its source location.

@@ -19,7 +19,7 @@ package struct Kubectl: Command {
   }
 
   package func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let release: Release = system.kubectlRelease()
     if arguments.first == "kuberc", release.has(.kubercCommand) {

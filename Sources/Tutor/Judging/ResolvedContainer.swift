@@ -218,7 +218,7 @@ extension Value {
   /// The data of a Secret as text.
   var base64Decoded: Value {
     let entries = (object ?? Fields()).map { entry -> (String, Value) in
-      (entry.key, .string(String(decoding: Base64.decoded(entry.value.brief) ?? [], as: UTF8.self)))
+      (entry.key, .string((Base64.decoded(entry.value.brief) ?? []).text))
     }
     return .object(Fields(entries))
   }

@@ -1,3 +1,4 @@
+import Archives
 import Files
 import Hashing
 import Simulation
@@ -72,12 +73,12 @@ package struct DeferredFiles: Sendable {
     var version: String = isSecret ? "" : SHA256.hex(of: text)
     // A version whose content was lost gets a new name, so that the build cache does not return it.
     while version.isEmpty || self[path, version] != nil { version += "#\(all.count + 1)" }
+    let bytes: Bytes = text.bytes
     let isArchive: Bool =
-      GzipFile.isReal(text) || text.hasPrefix(GzipFile.mark)
-      || TarArchive(parsing: text)?.entries.isEmpty == false
+      GzipFile.matches(bytes) || TarArchive(parsing: bytes)?.entries.isEmpty == false
     let file: DeferredFile = insert(
       path,
-      DeferredFile.Metadata(version: version, size: text.fileBytes.count, isArchive: isArchive))
+      DeferredFile.Metadata(version: version, size: bytes.count, isArchive: isArchive))
     file.hold(text)
     return file
   }

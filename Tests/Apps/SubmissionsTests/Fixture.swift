@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Submissions
 import Testing
 
@@ -30,7 +31,10 @@ final class Fixture {
 
   let root: String = NSTemporaryDirectory() + "submissions-\(UUID())"
 
-  init(_ script: String) throws {
+  let encoding: TextEncoding?
+
+  init(_ script: String, encoding: String? = nil) throws {
+    self.encoding = encoding.flatMap(TextEncoding.init(named:))
     try FileManager.default.createDirectory(atPath: root, withIntermediateDirectories: true)
     let python = try Process.run(
       URL(fileURLWithPath: "/usr/bin/env"),
@@ -42,7 +46,8 @@ final class Fixture {
   deinit { try? FileManager.default.removeItem(atPath: root) }
 
   func submissions(_ names: [String] = [""]) -> [Submission] {
-    Array(AnyIterator(SubmissionReader(paths: names.map { "\(root)/\($0)" }).next))
+    Array(
+      AnyIterator(SubmissionReader(paths: names.map { "\(root)/\($0)" }, encoding: encoding).next))
   }
 
   /// One line for each file. An intact copy of `transcript` is shown by its path alone.

@@ -5,20 +5,18 @@ import Testing
   @Test func recognizesTranscriptsByContent() throws {
     let fixture = try Fixture(
       #"""
-      for encoding in ['gbk', 'utf-16', 'utf-16-be', 'utf-16-le', 'utf-8-sig']:
+      for encoding in ['gbk', 'utf-16', 'utf-8-sig']:
           write(encoding, CAST.decode().encode(encoding))
       write('crlf', CAST.replace(b'\n', b'\r\n'))
       write('damaged', CAST[9:])
-      write('Z.CAST', b'\xff')
-      """#)
+      write('Z.CAST', b'x')
+      """#, encoding: "gb18030")
     let expected: [String] = [
       "Z.CAST differs",
       "crlf differs",
       "damaged differs",
       "gbk",
       "utf-16",
-      "utf-16-be",
-      "utf-16-le",
       "utf-8-sig",
     ]
     #expect(fixture.summary() == expected)
@@ -76,25 +74,26 @@ import Testing
     #expect(fixture.summary() == expected)
   }
 
-  @Test func decodesNames() throws {
-    let fixture = try Fixture(
-      #"""
-      info = zipfile.ZipInfo('x')
-      info.extra = struct.pack('<HHBI', 0x7075, 8, 1, zlib.crc32(b'x')) + '王'.encode()
-      data = pack({'张伟': CAST, 'AAAAAA': CAST, 'BBBB\\a': CAST, info: CAST})
-      write('z', data.replace(b'AAAAAA', '李娜'.encode()).replace(b'BBBB', '王錦'.encode('gbk')))
-      write('郑伟'.encode('gbk'), CAST)
-      write('Conceição', CAST)
-      """#)
-    let expected: [String] = [
-      "Conceição",
-      "z/张伟",
-      "z/李娜",
-      "z/王錦/a",
-      "z/王",
-      "郑伟",
-    ]
-    #expect(fixture.summary() == expected)
+  private static let names = #"""
+    info = zipfile.ZipInfo('x')
+    info.extra = struct.pack('<HHBI', 0x7075, 8, 1, zlib.crc32(b'x')) + '王'.encode()
+    write('mac', pack({'AAAAAA': CAST, info: CAST}).replace(b'AAAAAA', '李娜'.encode()))
+    data = pack({'张伟': CAST, 'AAAA': CAST, 'BBBB\\a': CAST})
+    write('z', data.replace(b'AAAA', '郑伟'.encode('gbk')).replace(b'BBBB', '王錦'.encode('gbk')))
+    write('张三'.encode('gbk'), CAST)
+    write('Conceição', CAST)
+    """#
+
+  @Test func decodesNamesInTheDeclaredEncoding() throws {
+    let fixture = try Fixture(Self.names, encoding: "gb18030")
+    #expect(fixture.summary() == ["Conceição", "mac/李娜", "mac/王", "z/张伟", "z/郑伟", "z/王錦/a", "张三"])
+    #expect(fixture.submissions().allSatisfy { $0.warning == nil })
+  }
+
+  @Test func aNameThatDoesNotDecodeGetsAWarningAndIsRead() throws {
+    let found = try Fixture(Self.names).submissions().filter { $0.warning != nil }
+    #expect(found.map(\.pathInCollection) == ["z/%CD%F5%E5/a", "%D5%C5%C8%FD"])
+    #expect(found.allSatisfy { $0.content == .transcript(Array(Fixture.transcript.utf8)) })
   }
 
   /// With these limits, Python moves the sizes and offsets to the ZIP64 fields.
@@ -130,18 +129,24 @@ import Testing
       #"""
       data = pack({'a': CAST, 'b': CAST}, zipfile.ZIP_STORED)
       write('bzip', pack({'a': CAST}, zipfile.ZIP_BZIP2))
+      packed = bytearray(pack({'a': CAST, 'b': CAST}))
+      packed[31] = 7
+      write('deflate', packed)
       write('crc', data.replace(b'cols', b'colz', 1))
       write('cut', pack({'a': data[:-30], 'b': CAST}))
       locked = bytearray(data)
       locked[data.index(b'PK\x01\x02') + 8] |= 1
+      locked[6] |= 1
       write('locked', locked)
       """#)
     let expected: [String] = [
-      "bzip/a unreadable: unsupported zip compression method 12; unpack it first",
-      "crc/a unreadable: the zip entry is corrupt (CRC mismatch)",
+      "bzip/a",
+      "crc/a unreadable: the zip entry is corrupt",
       "crc/b",
       "cut/a unreadable: the zip is corrupt or incomplete",
       "cut/b",
+      "deflate/a unreadable: the zip entry is corrupt",
+      "deflate/b",
       "locked/a unreadable: the zip entry is encrypted; unpack it first",
       "locked/b",
     ]

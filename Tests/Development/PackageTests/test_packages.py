@@ -159,7 +159,7 @@ def test_notices(kubestep: Installation) -> None:
     headings = " ".join(re.findall("^===== (.*) =====$", text, re.M))
     for name in ("Swift runtime", "swift-argument-parser", "swift-collections", "libedit", "libyaml", "zlib", "gcc"):
         assert name in headings
-    assert "libevent" in headings and "minizip" in text
+    assert "libevent" in headings and "libarchive" in text
     assert "codemirror" in headings and "Marijn Haverbeke" in text
 
 

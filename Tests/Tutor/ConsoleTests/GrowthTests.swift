@@ -8,6 +8,7 @@ import Simulation
 import Snapshots
 import Testing
 import Timeline
+import Tree
 
 /// Long commands and sessions cost in proportion to their length, and looking ahead changes no result.
 @Suite struct GrowthTests {
@@ -15,7 +16,7 @@ import Timeline
   private struct Poll: Command {
     let name: String = "poll"
 
-    func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+    func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
       for index in 0..<(Int(arguments[0]) ?? 0) {
         let response = try system.request(Request(.list, Catalog.pods, namespace: "default"))
         system.print("\(index) \(system.now().microseconds) \(response.failure?.reason ?? "ok")")

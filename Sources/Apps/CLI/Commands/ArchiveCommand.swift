@@ -44,6 +44,7 @@ struct ArchiveCommand: ParsableCommand {
       "删除已被取代且从未随任何版本发布的存档（仅限内置课程）。"))
   var replace: Bool = false
   @Option(help: .language) var lang: String?
+  @OptionGroup var encoding: EncodingOption
 
   mutating func run() throws {
     _ = try Languages.chosen(lang)

@@ -35,6 +35,7 @@ struct AutograderCommand: ParsableCommand {
   @Option(help: .lessons) var lessons: String?
   /// Gradescope's folder, in which `run_autograder` grades one submission.
   @Option(name: .customLong("run"), help: .private) var root: String?
+  @OptionGroup var encoding: EncodingOption
 
   func run() throws {
     if let root { return try GradescopeRun(root: root).writeResults() }

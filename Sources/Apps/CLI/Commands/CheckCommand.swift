@@ -51,6 +51,7 @@ struct CheckCommand: ParsableCommand {
   @Flag(help: .private) var worker: Bool = false
   /// For `UploadCheck`: checks a zip in this one process, so that its limits cover all the work.
   @Flag(help: .private) var upload: Bool = false
+  @OptionGroup var encoding: EncodingOption
 
   mutating func run() throws {
     if upload { try UploadCheck.begin(zip: names.first ?? "") }

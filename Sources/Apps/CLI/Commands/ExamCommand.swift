@@ -40,6 +40,7 @@ struct ExamCommand: ParsableCommand {
   @Option(help: .learner) var learner: String?
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var encoding: EncodingOption
   @Option(help: .record) var record: String?
   @Flag(help: .localized("Print only the result, as JSON.", "只输出 JSON 格式的结果。")) var json = false
   @Flag(

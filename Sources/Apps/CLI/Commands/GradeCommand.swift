@@ -61,11 +61,7 @@ struct GradeCommand: ParsableCommand {
       "用已确定的成绩替换成绩册中的零分或全部成绩。",
       valueName: "grades"))
   var replace: FilledSheet.Replacement?
-  @Option(
-    help: .localized(
-      "Encoding of the roster or gradebook, such as windows-1252 (default: detected).",
-      "名单或成绩册的编码，如 gb18030（默认自动检测）。", valueName: "name"))
-  var encoding: String?
+  @OptionGroup var encoding: EncodingOption
   @Option(help: .localized("Report format.", "报告格式。")) var format: GradeFormat = .text
   @Flag(help: .localized("Report every answer, and compare screen output.", "列出每题的作答，并比对屏幕输出。"))
   var detail: Bool = false
@@ -143,7 +139,7 @@ struct GradeCommand: ParsableCommand {
     var sheet: GradeSheet? = try readSheet(for: names, in: nil)
     sheet?.omitsOtherAssignments = canvasColumns != .noOnlyColumn
     let aliases: Roster? = sheet == nil ? nil : classRoster?.roster
-    let explicitRoster: Roster? = try roster.map(readRoster)
+    let explicitRoster: Roster? = try roster.map(Roster.init(file:))
     if explicitRoster != nil || sheet != nil {
       file?.enrollment = Enrollment(
         [classRoster?.roster, explicitRoster, sheet?.roster].compactMap(\.self))
@@ -247,7 +243,7 @@ struct GradeCommand: ParsableCommand {
     return try Roster.reading(gradebook) {
       do {
         return try GradeSheet(
-          rows ?? readRoster(gradebook), column: column, names: names.compactMap(\.self),
+          rows ?? Roster(file: gradebook), column: column, names: names.compactMap(\.self),
           phrases: PlatformStatuses.moodlePhrases)
       } catch let error as RosterError {
         columns = error.columns
@@ -307,17 +303,6 @@ struct GradeCommand: ParsableCommand {
           "--accept takes one of \(acceptable.joined(separator: ", "))",
           "--accept 应为以下之一：\(acceptable.joined(separator: "、"))"))
     }
-    if let encoding, TextEncoding(named: encoding) == nil {
-      throw ExitError(
-        Text(
-          "unknown encoding \"\(encoding)\"; try utf-8, windows-1252 or gb18030",
-          "未知的编码“\(encoding)”；可以使用 utf-8、gb18030 或 windows-1252"))
-    }
-    if encoding != nil, roster == nil, gradebook == nil {
-      throw ExitError(
-        Text(
-          "--encoding needs --roster or --gradebook", "--encoding 需要与 --roster 或 --gradebook 一起使用"))
-    }
     if format == .html, output?.isEmpty ?? true {
       throw ExitError(
         Text(
@@ -327,10 +312,6 @@ struct GradeCommand: ParsableCommand {
     guard stream || worker || !paths.isEmpty else {
       throw ExitError(Text("name a transcript, a folder or a zip file", "请指定记录文件、目录或 zip 压缩包"))
     }
-  }
-
-  private func readRoster(_ path: String) throws -> Roster {
-    try Roster(file: path, encoding: encoding)
   }
 }
 

@@ -37,6 +37,7 @@ struct GradebookCommand: ParsableCommand {
   @Flag(help: .private) var background: Bool = false
   /// With `background`, repeats the failed replays too.
   @Flag(help: .private) var retry: Bool = false
+  @OptionGroup var encoding: EncodingOption
 
   mutating func run() throws {
     let command: GradebookCommand = self

@@ -64,6 +64,7 @@ struct InterviewCommand: ParsableCommand {
   @Option(help: .learner) var learner: String?
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var encoding: EncodingOption
   @Option(help: .record) var record: String?
   @Option(help: .lessons) var lessons: String?
 

@@ -30,6 +30,7 @@ struct LearnCommand: ParsableCommand {
   var lesson: String?
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var encoding: EncodingOption
   @Option(help: .localized("Random seed.", "随机数种子。")) var seed: UInt64 = 1
   @Option(help: .localized("Learner ID; each learner has separate progress.", "学习者 ID，每人的进度分别保存。"))
   var learner: String?

@@ -18,6 +18,7 @@ struct LessonsCommand: ParsableCommand {
   @Option(help: .localized("Learner ID.", "学习者 ID。", valueName: "id")) var learner: String?
   @Option(help: .language) var lang: String?
   @Option(help: .lessons) var lessons: String?
+  @OptionGroup var encoding: EncodingOption
 
   mutating func run() throws {
     let language = try Languages.chosen(lang, lessons: lessons)

@@ -39,6 +39,7 @@ struct PlayCommand: ParsableCommand {
   @Option(help: .lessons) var lessons: String?
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var encoding: EncodingOption
   @OptionGroup var view: ViewOptions
 
   mutating func run() throws {

@@ -28,6 +28,7 @@ struct QuizOptions: ParsableArguments {
   @Option(help: .learner) var learner: String?
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var encoding: EncodingOption
   @Option(help: .record) var record: String?
   @Flag(
     help: .localized(

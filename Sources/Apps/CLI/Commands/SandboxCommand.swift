@@ -59,6 +59,7 @@ struct SandboxCommand: ParsableCommand {
       "每条命令输出一个 JSON 对象，包含 line、out、err 和 exit。")) var json = false
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var encoding: EncodingOption
   @OptionGroup var view: ViewOptions
   @Option(
     name: .customShort("c"),
@@ -81,7 +82,6 @@ struct SandboxCommand: ParsableCommand {
     let world: Admitted<LessonStart> = try chosenWorld(isInteractive: isSaved)
     let setup: WorldSetup = world.content.setup
     try view.start(language)
-    LargeHeap.prepare(forNodes: setup.nodes.count)
     var surroundings = SessionSettings(profile, language)
     if json { surroundings.isTerminal = false }
     var start = SessionStart(

@@ -27,6 +27,7 @@ struct StartCommand: ParsableCommand {
   @Flag(help: .localized("Start another attempt.", "重新作答。")) var fresh: Bool = false
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var encoding: EncodingOption
   @Option(help: .lessons) var lessons: String?
   @OptionGroup var view: ViewOptions
 

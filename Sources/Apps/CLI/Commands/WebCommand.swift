@@ -25,6 +25,7 @@ struct WebServerOptions: ParsableArguments {
   @Option(help: .learner) var learner: String?
   @Option(help: .language) var lang: String?
   @OptionGroup var reading: AllowReadOptions
+  @OptionGroup var encoding: EncodingOption
 }
 
 /// `kubestep web`: the tutor in a browser.

@@ -38,10 +38,22 @@ final class ClassAssignments {
     Disk.folder(of: Disk.folder(of: Disk.folder(of: stateFolder))) + "/assignments"
   }
 
+  /// As on the class server, a roster with an error is reported, and its last good version applies.
+  private static func enrollment(in folder: String) -> Enrollment {
+    let path: String = folder + "/" + ClassRoster.fileName
+    do { return try ClassRoster(besideAssignment: path)?.enrollment ?? Enrollment() } catch {
+      CLIMessages.message(ExitError(error).message + "\n")
+      let copy: String? = LastGoodCopies(of: folder).texts(of: ClassRoster.fileName).first
+      return copy.flatMap { try? ClassRoster(bytes: Array($0.utf8), path: path) }?.enrollment
+        ?? Enrollment()
+    }
+  }
+
   private func find(_ id: String, near stateFolder: String) -> Found? {
     guard !id.isEmpty else { return nil }
     let folder: String = Self.folder(near: stateFolder)
     if folders[folder] == nil {
+      let enrollment: Enrollment = Self.enrollment(in: folder)
       folders[folder] = (AssignmentFile.names(in: folder) ?? []).compactMap { name in
         let path = folder + "/" + name
         let factory = SessionFactory(lessons: course.folder)
@@ -53,7 +65,7 @@ final class ClassAssignments {
         var file: AssignmentFile? =
           (try? AssignmentFile.text(at: path)).flatMap(read)
           ?? LastGoodCopies(of: folder).texts(of: name).first.flatMap(read)
-        file?.enrollment = (try? ClassRoster(besideAssignment: path))?.enrollment ?? Enrollment()
+        file?.enrollment = enrollment
         return file.map { ($0, factory) }
       }
     }

@@ -52,6 +52,10 @@ package final class GradeCollector {
     while let submission = reader.next() {
       if folder?.contains(submission) == true || ReplayCache.contains(submission.path) { continue }
       let path: String = submission.path
+      if let warning = submission.warning, !submission.isMetadata {
+        progress.finish()
+        Self.warn(path, warning[CLIMessages.language])
+      }
       switch arguments.contains(path) ? .unrelated : hosted.verdict(on: path) {
       case .unrelated: try add(submission)
       case .ignored: continue

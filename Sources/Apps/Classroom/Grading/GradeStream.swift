@@ -35,6 +35,9 @@ package struct GradeStream {
     var exitCode: Int32 = 0
     let reader = SubmissionReader(paths: paths)
     while let submission = reader.next() {
+      if let warning = submission.warning, !submission.isMetadata {
+        GradeCollector.warn(submission.path, warning[CLIMessages.language])
+      }
       var request: Value = ["id": .string(submission.pathInCollection), "replayOnly": true]
       switch submission.content {
       case .transcript(let bytes):

@@ -4,11 +4,11 @@ import Submissions
 
 extension Roster {
   /// Reads a roster from the disk, and prints its warnings.
-  package init(file path: String, encoding: String? = nil) throws {
+  package init(file path: String) throws {
     self = try Self.reading(path) {
       try Roster(
         bytes: Disk.bytes(path, limit: Self.maximumBytes),
-        encoding: encoding.flatMap(TextEncoding.init(named:)))
+        encoding: .declared)
     }
     for warning in warnings { CLIMessages.warn(path: path, warning) }
   }

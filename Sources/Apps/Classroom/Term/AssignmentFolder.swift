@@ -47,6 +47,10 @@ package final class AssignmentFolder {
   /// The errors in the roster and time zone files.
   package private(set) var settingsProblems: [(file: String, error: ExitError)] = []
 
+  /// Why the roster has no version that can be read. No assignment starts then, because students
+  /// would lose their accommodations.
+  private var missingRoster: ExitError?
+
   /// - Parameter isTrial: true for a teacher's own attempts.
   package init(_ path: String?, course: SessionFactory, isTrial: Bool = false) {
     self.path = path
@@ -86,6 +90,7 @@ package final class AssignmentFolder {
     }
     if let roster { copies.save(roster.roster.text, as: ClassRoster.fileName) }
     enrollment = roster?.enrollment ?? Enrollment()
+    missingRoster = roster == nil ? settingsProblems.first?.error : nil
     zone =
       read(
         ClassTimeZone.fileName, with: ClassTimeZone.init(besideAssignment:),
@@ -123,6 +128,7 @@ package final class AssignmentFolder {
     guard let path, let names = AssignmentFile.names(in: path) else { return [] }
     let copies = LastGoodCopies(of: path)
     readSettings(in: path, copies)
+    if let missingRoster { return names.map { Entry(name: $0, problem: missingRoster) } }
     if Set(names) != Set(previous.keys) { copies.keep(only: names) }
     let texts: [(name: String, text: Result<String, any Error>, rank: Precedence)] = names.map {
       name in

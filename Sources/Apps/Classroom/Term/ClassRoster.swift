@@ -1,6 +1,7 @@
 import AppSupport
 import Assignments
 import Driver
+import Platform
 import Submissions
 
 /// The roster that applies to every assignment in its folder.
@@ -11,9 +12,9 @@ package struct ClassRoster {
   package let enrollment: Enrollment
 
   /// - Parameter path: names the file in errors.
-  package init(bytes: [UInt8], path: String) throws {
+  package init(bytes: [UInt8], path: String, encoding: TextEncoding? = .declared) throws {
     roster = try Roster.reading(path) {
-      let roster = try Roster(bytes: bytes)
+      let roster = try Roster(bytes: bytes, encoding: encoding)
       if let problem = roster.invalidAccommodations.first { throw problem }
       return roster
     }

@@ -170,12 +170,7 @@ package struct StudentFolder {
 
   /// Percent-decodes a folder's name, which up to 0.7.0 was the only record of its owner.
   private static func decoded(_ name: Substring) -> String {
-    let parts: [Substring] = name.split(separator: "%", omittingEmptySubsequences: false)
-    let rest: [UInt8] = parts.dropFirst().flatMap { part -> [UInt8] in
-      guard let byte = UInt8(part.prefix(2), radix: 16) else { return Array("%".utf8) + part.utf8 }
-      return [byte] + part.dropFirst(2).utf8
-    }
-    return String(decoding: Array(parts[0].utf8) + rest, as: UTF8.self)
+    String(name).percentDecoded
   }
 }
 

@@ -31,15 +31,19 @@ package enum CourseDisk {
   /// Reads a file in a folder. Returns nil if the path, or a symbolic link on it, leaves the
   /// folder.
   static func read(_ path: String, in folder: String) -> String? {
+    bytes(path, in: folder).map { TextFile.converted($0, at: path, declared: .declared).text }
+  }
+
+  private static func bytes(_ path: String, in folder: String) -> Bytes? {
     guard zipPath(of: folder) == nil else {
-      return entry(path, in: folder).flatMap { $0.zip.files[$0.path] }.map { String(fileBytes: $0) }
+      return entry(path, in: folder).flatMap { $0.zip.files[$0.path] }
     }
     guard Disk.isInside(folder, path), let root = Disk.realPath(folder),
       let real = Disk.realPath(folder + "/" + path)
     else { return nil }
     // A lesson that was saved in the home folder has the user's credentials below it.
     let isCredential: Bool = credentialStores.contains(real) && !credentialStores.contains(root)
-    return isCredential ? nil : Disk.read(real).text
+    return isCredential ? nil : try? Disk.contents(of: real)
   }
 
   static func list(_ path: String, in folder: String) -> [String]? {
@@ -75,7 +79,8 @@ package enum CourseDisk {
     }
     let zip = Result<CourseZip, any Error> {
       let bytes: [UInt8] = try Disk.bytes(path, limit: CourseZip.byteLimit)
-      do throws(CourseZip.Refusal) { return try CourseZip(bytes: bytes) } catch {
+      do throws(CourseZip.Refusal) { return try CourseZip(bytes: bytes, encoding: .declared) } catch
+      {
         throw ExitError(path: path, error.text)
       }
     }

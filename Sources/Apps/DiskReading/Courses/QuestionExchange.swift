@@ -3,7 +3,6 @@ import CourseFormat
 import LessonContent
 import Messages
 import PracticeSessions
-import Submissions
 import Terminal
 import Tree
 
@@ -14,14 +13,7 @@ package enum QuestionExchange {
   /// Reads the questions of a GIFT, Aiken or YAML file. Skipped questions are reported on standard
   /// error.
   package static func read(_ path: String, _ language: Language) throws -> [QuestionCard] {
-    guard
-      let text = TextDecoding.decode(try Disk.bytes(path, limit: 256 << 20))
-    else {
-      throw ExitError(
-        path: path,
-        Text(
-          "not UTF-8, UTF-16 or GBK text; save it as UTF-8", "不是 UTF-8、UTF-16 或 GBK 文本；请另存为 UTF-8"))
-    }
+    let text: String = try TextFile.read(path, limit: 256 << 20)
     guard !text.drop(while: \.isWhitespace).hasPrefix("<?xml") else {
       throw ExitError(
         path: path,

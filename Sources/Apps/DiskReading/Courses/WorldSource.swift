@@ -61,7 +61,9 @@ struct WorldSource {
   }
 
   private static func text(at path: String) throws -> String {
-    do { return try Disk.text(at: path) } catch {
+    do {
+      return TextFile.converted(try Disk.contents(of: path), at: path, declared: .declared).text
+    } catch {
       let known: String = Worlds.all.map(\.name).joined(separator: localized(", ", "、"))
       throw ExitError(
         path: path,

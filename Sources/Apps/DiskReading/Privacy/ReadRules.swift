@@ -58,7 +58,7 @@ package struct ReadRules {
   }
 
   mutating func noteSaved(_ path: String, _ bytes: [UInt8]) {
-    if let real = Disk.realPath(path) { saved[real] = String(fileBytes: bytes) }
+    if let real = Disk.realPath(path) { saved[real] = bytes.text }
   }
 
   /// Like `Disk.read`, but subject to the rules.

@@ -123,7 +123,7 @@ extension TeacherDesk {
     bytes: [UInt8]?, to path: String, assignment: String, _ summary: Text, _ log: FileDescriptor,
     _ request: WebRequest
   ) throws {
-    let old: [UInt8]? = Disk.read(path).text?.fileBytes
+    let old: [UInt8]? = try? Disk.contents(of: path)
     let mode: UInt32 = (try? FileStatus(of: path).permissions) ?? 0o644
     func put(_ bytes: [UInt8]?) throws {
       guard let bytes else { return FileSystem.removeFile(path) }

@@ -85,20 +85,19 @@ extension TeacherDesk {
     if let problem = entry.problem.map(describe) {
       throw WebError(409, problem.english, problem.chinese)
     }
-    guard let bytes = Base64.decoded(try request.string("base64")) else {
-      throw WebError.invalid("base64 must be Base64")
-    }
+    let sheet = try Upload(request)
     let name = String(try request.string("name").inOneLine.suffix(200))
     var options: [String] = [data, "--assignment=" + path(of: entry.name)]
     options.append("--jobs=\(min(CurrentProcess.processorCount, 4))")
     if let lessons = settings.lessons { options.append("--lessons=" + lessons) }
+    if let encoding = sheet.encoding { options.append("--encoding=" + encoding.name) }
     for name in ["column", "replace"] {
       if let value = request.fields[name]?.string { options.append("--\(name)=" + value.inOneLine) }
     }
     try start(request) { [options] folder in
       let upload: String = folder + "/upload.csv"
       let held: String = folder + "/held.json"
-      if let reason = Disk.put(upload, bytes) { throw WebError.notSaved(reason) }
+      if let reason = Disk.put(upload, sheet.bytes) { throw WebError.notSaved(reason) }
       try WebJob.run(
         ["grade", "--gradebook=" + upload, "--held-json=" + held] + options, in: folder, request)
       guard var result = Disk.read(held).text.flatMap({ try? Value(json: $0) }) else {

@@ -28,14 +28,12 @@ extension TeacherDesk {
 
   /// Stores a zip beside the assignments, if all of its lessons can be read.
   func storeLessons(_ request: WebRequest, log: FileDescriptor) throws -> Value {
-    guard let bytes = Base64.decoded(try request.string("base64")) else {
-      throw WebError.invalid("base64 must be Base64")
-    }
+    let bytes: Bytes = try Upload(request).courseInUTF8()
     let fileName: String = try request.string("name")
     let name: String =
       Lesson.id(forName: String(fileName.dropLast(fileName.lowercased().hasSuffix(".zip") ? 4 : 0)))
       + ".zip"
-    let digest: String = Self.digest(name + (try request.string("base64")))
+    let digest: String = Self.digest(name + Base64.encoded(bytes))
     let check: UploadCheck =
       try checkedUpload.flatMap { $0.digest == digest ? $0.check : nil }
       ?? UploadCheck(bytes, named: name)
@@ -46,7 +44,7 @@ extension TeacherDesk {
       "\(name) has \(Text(counting: ids.count, "lesson").english): \(list).",
       "\(name) 中有 \(ids.count) 课：\(list)。")
     let target: String = path(of: name)
-    let old: String? = Disk.read(target).text
+    let old: Bytes? = try? Disk.contents(of: target)
     guard !request.isPreview else {
       let warning = Text(
         "It replaces the present \(name). Attempts that have begun keep their version.",
@@ -54,7 +52,7 @@ extension TeacherDesk {
       return Self.preview(
         [summary], warnings: check.warnings + (old == nil ? [] : [warning]), grades: nil, request)
     }
-    if let old { try AtomicFile.write(old.fileBytes, to: target + ".previous") }
+    if let old { try AtomicFile.write(old, to: target + ".previous") }
     try write(bytes: bytes, to: target, assignment: "", summary, log, request)
     return ["problem": .null]
   }

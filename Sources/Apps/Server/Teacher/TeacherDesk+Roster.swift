@@ -11,7 +11,8 @@ extension TeacherDesk {
   /// Replaces or removes the roster, and keeps the old one as a `.previous` file.
   func storeRoster(_ request: WebRequest, log: FileDescriptor) throws -> Value {
     let path: String = path(of: ClassRoster.fileName)
-    let upload: ClassRoster? = try request.fields["base64"]?.string.map(Self.roster)
+    let upload: ClassRoster? =
+      request.fields["base64"]?.string == nil ? nil : try Self.roster(Upload(request))
     let enrollment: Enrollment = upload?.enrollment ?? Enrollment()
     let count: Int = enrollment.students.count
     let standing: Int = enrollment.students.count { $0.extraTime + $0.extraDays > 0 }
@@ -35,16 +36,16 @@ extension TeacherDesk {
       return Self.preview(
         [summary], warnings: fileWarnings + warnings(enrollment), grades: changes, request)
     }
-    if let old = Disk.read(path).text { try AtomicFile.write(old, to: path + ".previous") }
+    if let old = try? Disk.contents(of: path) { try AtomicFile.write(old, to: path + ".previous") }
     try write(upload?.roster.text, to: path, assignment: "", summary, log, request)
     return ["problem": .null]
   }
 
-  private static func roster(base64: String) throws -> ClassRoster {
-    guard let bytes = Base64.decoded(base64) else {
-      throw WebError.invalid("base64 must be Base64")
-    }
-    do { return try ClassRoster(bytes: bytes, path: ClassRoster.fileName) } catch let error
+  private static func roster(_ upload: Upload) throws -> ClassRoster {
+    do {
+      return try ClassRoster(
+        bytes: upload.bytes, path: ClassRoster.fileName, encoding: upload.encoding)
+    } catch let error
       as ExitError
     {
       let line: Text = error.location.line.map { Text("Line \($0): ", "第 \($0) 行：") } ?? .none

@@ -25,7 +25,6 @@ struct BenchCommand: ParsableCommand {
   }
 
   private func settle(_ size: WorldBenchmarks.Size) {
-    LargeHeap.prepare(forNodes: size.nodes)
     let result = WorldBenchmarks.settle(size)
     show(result.lines)
     show(["peak memory so far \(CurrentProcess.peakMemory >> 20) MiB"])

@@ -133,7 +133,7 @@ struct BenchmarkProgram: Command {
   let name = "bench"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     switch arguments.first {
     case "create":

@@ -51,17 +51,9 @@ extension String {
   /// The text escaped for XML, on one line. Control characters, which XML forbids, are replaced
   /// with visible forms.
   var xmlText: String {
-    var text = ""
-    for scalar in inOneLine.unicodeScalars {
-      switch scalar {
-      case "&": text += "&amp;"
-      case "<": text += "&lt;"
-      case ">": text += "&gt;"
-      case "\"": text += "&quot;"
-      case "\u{FFFE}", "\u{FFFF}": text += "\u{FFFD}"
-      default: text.unicodeScalars.append(scalar)
-      }
+    let allowed: [Unicode.Scalar] = inOneLine.unicodeScalars.map {
+      $0 == "\u{FFFE}" || $0 == "\u{FFFF}" ? "\u{FFFD}" : $0
     }
-    return text
+    return String(UnicodeScalarView(allowed)).htmlEscaped
   }
 }

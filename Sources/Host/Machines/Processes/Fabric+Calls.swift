@@ -1,3 +1,4 @@
+import Hashing
 import Simulation
 import Wire
 
@@ -69,8 +70,7 @@ extension Fabric {
     // series of calls.
     if process.rights != nil, outbox.edits.last != edit { outbox.edits.append(edit) }
     for word in [self[here].name] + process.arguments + [process.input] {
-      for byte in word.utf8 { changeDigest = (changeDigest ^ UInt64(byte)) &* 0x100_0000_01B3 }
-      changeDigest = (changeDigest ^ 0xFF) &* 0x100_0000_01B3
+      changeDigest = FNV.hash64(word.bytes + [0xFF], start: changeDigest)
     }
   }
 

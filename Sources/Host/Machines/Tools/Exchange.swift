@@ -5,7 +5,7 @@ import Wire
 /// A tool with which one simulated server sends a request to another, and reads the whole response.
 package enum Exchange {
   /// The arguments are `exchange HOST [PORT [tls]]`. The input is the request and the output is the
-  /// response, both with one Unicode scalar for each byte. Without a port, it only resolves the
+  /// response. Without a port, it only resolves the
   /// host and prints its address. With `tls`, it encrypts but does not verify the certificate.
   package static let tool = HostTool("exchange") { host throws(Interruption) in
     let words = host.arguments
@@ -34,11 +34,11 @@ package enum Exchange {
       }
       try channel.finishHandshake(flight, &host)
     }
-    _ = try channel.send(bytes(host.input), &host)
+    _ = try channel.send(host.input.bytes, &host)
     while case .bytes(let bytes) = try channel.receive(timeoutMicroseconds: 60_000_000, &host),
       !bytes.isEmpty
     {
-      host.print(text(bytes), terminator: "")
+      host.print(bytes.text, terminator: "")
     }
     try channel.close(&host)
     return 0
@@ -55,13 +55,4 @@ package enum Exchange {
   package static let refused: Int32 = 7
   package static let notSecure: Int32 = 35
   package static let unreachable: Int32 = 28
-
-  /// Encodes bytes as a string, with one Unicode scalar for each byte.
-  package static func text(_ bytes: [UInt8]) -> String {
-    String(String.UnicodeScalarView(bytes.map { Unicode.Scalar($0) }))
-  }
-
-  package static func bytes(_ text: String) -> [UInt8] {
-    text.unicodeScalars.map { UInt8(truncatingIfNeeded: $0.value) }
-  }
 }

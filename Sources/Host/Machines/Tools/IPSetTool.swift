@@ -1,3 +1,4 @@
+import Hashing
 import Wire
 
 /// ipset 7.17: the sets of addresses that rules refer to.
@@ -95,7 +96,7 @@ enum IPSetTool {
 
   private static func header(_ set: IPSet) -> String {
     // The kernel picks a random `initval` for each set. Here it is a hash of the name.
-    let seed = set.name.utf8.reduce(UInt32(2_166_136_261)) { ($0 ^ UInt32($1)) &* 16_777_619 }
+    let seed = FNV.hash32(set.name.utf8)
     return
       "family inet hashsize 1024 maxelem 1048576 bucketsize 12 initval 0x\(String(seed, radix: 16))"
   }

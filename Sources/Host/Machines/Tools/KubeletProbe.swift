@@ -62,7 +62,7 @@ package enum KubeletProbe {
     let defaults = HTTPHead.defaults(
       ["Host: \(authority)", "User-Agent: kube-probe/1.32", "Accept: */*"], notIn: headers)
     let lines = ["GET \(path) HTTP/1.1"] + defaults + headers.filter { !$0.hasSuffix(": ") }
-    return Array(HTTPHead(lines: lines + ["Connection: close"]).text.utf8)
+    return HTTPHead(lines: lines + ["Connection: close"]).text.bytes
   }
 
   /// - Parameter origin: The scheme, host and port of the request, as in a URL.

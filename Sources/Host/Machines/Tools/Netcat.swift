@@ -113,7 +113,7 @@ struct Netcat {
   /// Sends the input, and prints what arrives until the stream ends or the idle timeout expires.
   /// Returns false on an error.
   private func exchange(_ socket: SocketID, _ host: inout HostSystem) throws(Interruption) -> Bool {
-    if !host.input.isEmpty, let reason = try host.send(socket, Array(host.input.utf8)) {
+    if !host.input.isEmpty, let reason = try host.send(socket, host.input.bytes) {
       host.printError("nc: write failed: \(reason.text)")
       return false
     }
@@ -126,9 +126,9 @@ struct Netcat {
           try host.close(socket)
           return true
         }
-        host.print(String(decoding: bytes, as: UTF8.self), terminator: "")
+        host.print(bytes.text, terminator: "")
       case .delivery(.datagram(let datagram)):
-        host.print(String(decoding: datagram.bytes, as: UTF8.self), terminator: "")
+        host.print(datagram.bytes.text, terminator: "")
       case .failure(let reason, _):
         if !commandLine.has("u") { host.printError("nc: read failed: \(reason.text)") }
         try host.close(socket)

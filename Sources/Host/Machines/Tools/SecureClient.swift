@@ -78,7 +78,7 @@ struct SecureClient {
     }
     let input = host.input.trimmed
     if !input.isEmpty, input != "Q" {
-      _ = try channel.send(Array(host.input.utf8), &host)
+      _ = try channel.send(host.input.bytes, &host)
       if waitsForAnswer { try printAnswer(&channel, &host) }
     }
     if !waitsForAnswer { host.print("DONE") }
@@ -93,7 +93,7 @@ struct SecureClient {
     var received = try channel.receive(timeoutMicroseconds: Int64(limit.count) * 1_000_000, &host)
     if case .timeout = received { throw host.fail(limit.message(from: "openssl").english) }
     while case .bytes(let bytes) = received, !bytes.isEmpty {
-      host.print(String(decoding: bytes, as: UTF8.self), terminator: "")
+      host.print(bytes.text, terminator: "")
       received = try channel.receive(timeoutMicroseconds: 5_000_000, &host)
     }
   }

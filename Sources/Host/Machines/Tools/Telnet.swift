@@ -34,11 +34,11 @@ enum Telnet {
     host.print("Connected to \(name)" + (isBusybox ? "" : ".\nEscape character is '^]'."))
     if !host.input.isEmpty {
       let text = host.input.replacing("\n", with: "\r\n")
-      _ = try host.send(socket, Array(text.utf8))
+      _ = try host.send(socket, text.bytes)
       while case .bytes(let bytes) = try host.receive(socket, timeoutMicroseconds: 2_000_000),
         !bytes.isEmpty
       {
-        host.print(String(decoding: bytes, as: UTF8.self), terminator: "")
+        host.print(bytes.text, terminator: "")
       }
     }
     try host.close(socket)

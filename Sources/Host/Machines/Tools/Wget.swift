@@ -131,7 +131,7 @@ struct Wget {
     if isGNU { log(connecting + "connected.", &host) }
     var channel = Channel(socket)
     if parts.scheme == "https" { try secure(&channel, &host) }
-    if let reason = try channel.send(Array(request.utf8), &host) {
+    if let reason = try channel.send(request.bytes, &host) {
       throw host.fail("wget: error sending request: \(reason.text)", status: 1)
     }
     try receive(&channel, &host)
@@ -230,8 +230,8 @@ struct Wget {
       return 0
     }
     if fileExists { throw host.fail("wget: can't open '\(output)': File exists", status: 1) }
-    let body = String(decoding: answer.body, as: UTF8.self)
-    let size = String(body.utf8.count)
+    let body = answer.body.text
+    let size = String(answer.body.count)
     if isGNU {
       let type: Substring = answer.head.headers["Content-Type"]?.prefix { $0 != ";" } ?? ""
       log("Length: \(size)" + (type.isEmpty ? "" : " [\(type)]"), &host)

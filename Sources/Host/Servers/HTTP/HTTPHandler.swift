@@ -39,7 +39,7 @@ extension HTTPHandler {
 extension HTTPResponse {
   /// Creates a response with a text body and a Content-Type header.
   package init(_ status: Int, _ text: String, type: String = "text/plain; charset=utf-8") {
-    self.init(status, headers: HTTPHeaders([("Content-Type", type)]), body: Array(text.utf8))
+    self.init(status, headers: HTTPHeaders([("Content-Type", type)]), body: text.bytes)
   }
 }
 
@@ -53,7 +53,7 @@ extension HTTPRequest {
     query.split(separator: "&").map { pair in
       let parts = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       func text(_ part: Substring) -> String {
-        URLPath.decoded(String(part).replacing("+", with: " "))
+        String(part).replacing("+", with: " ").percentDecoded
       }
       return (text(parts[0]), parts.count > 1 ? text(parts[1]) : "")
     }

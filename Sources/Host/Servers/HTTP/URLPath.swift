@@ -1,6 +1,8 @@
 import Wire
 
 /// Percent-encoding and normalization of request paths.
+///
+/// `URLComponents` rejects the invalid URLs that real servers and clients accept.
 package enum URLPath {
   /// Splits a request target into its path and query. The path is decoded and normalized as nginx
   /// does. Returns nil if `..` leads above the root.
@@ -8,7 +10,7 @@ package enum URLPath {
     let url = URLParts(target)
     let raw: String = url.path.isEmpty ? "/" : url.path
     let query: String = url.query ?? ""
-    guard let path = normalized(decoded(raw)) else { return nil }
+    guard let path = normalized(raw.percentDecoded) else { return nil }
     return (path, query)
   }
 
@@ -29,27 +31,6 @@ package enum URLPath {
       }
     }
     return "/" + parts.joined(separator: "/")
-  }
-
-  /// Decodes percent escapes such as `%41`.
-  package static func decoded(_ text: String) -> String {
-    guard text.utf8.contains(UInt8(ascii: "%")) else { return text }
-    var result: [UInt8] = []
-    let bytes = Array(text.utf8)
-    var index = 0
-    while index < bytes.count {
-      if bytes[index] == UInt8(ascii: "%"), index + 2 < bytes.count,
-        let value = UInt8(
-          String(decoding: bytes[(index + 1)...(index + 2)], as: UTF8.self), radix: 16)
-      {
-        result.append(value)
-        index += 3
-      } else {
-        result.append(bytes[index])
-        index += 1
-      }
-    }
-    return String(decoding: result, as: UTF8.self)
   }
 
   /// Percent-encodes the bytes that nginx escapes in links and redirects.

@@ -33,8 +33,8 @@ package enum MySQLMessage {
     /// statements (COM_QUERY).
     package var bytes: [UInt8] {
       let head: [UInt8] = [0x8D, 0xA2, 0x0B, 0, 0, 0, 0, 1, 0x21] + Array(repeating: 0, count: 23)
-      let names: [UInt8] = [user, password, database].flatMap { Array($0.utf8) + [0] }
-      return MySQLMessage.packet(1, head + names) + MySQLMessage.packet(0, [3] + Array(text.utf8))
+      let names: [UInt8] = [user, password, database].flatMap { $0.bytes + [0] }
+      return MySQLMessage.packet(1, head + names) + MySQLMessage.packet(0, [3] + text.bytes)
     }
   }
 
@@ -58,12 +58,12 @@ package enum MySQLMessage {
 
   /// Encodes a length-prefixed string.
   private static func text(_ text: String) -> [UInt8] {
-    let bytes = Array(text.utf8)
+    let bytes = text.bytes
     return (bytes.count < 251 ? number(bytes.count, 1) : [0xFD] + number(bytes.count, 3)) + bytes
   }
 
   static func greeting(_ version: String) -> [UInt8] {
-    packet(0, [10] + Array(version.utf8) + [0] + Array(repeating: 0, count: 44))
+    packet(0, [10] + version.bytes + [0] + Array(repeating: 0, count: 44))
   }
 
   /// Encodes each result as an error packet (0xFF), an OK packet (0) or a result set. In a result

@@ -230,7 +230,7 @@ struct Nginx: Server {
 
   /// Derives `$request_id`, 32 hex digits, from a string that is unique to the request.
   private static func requestID(_ text: String) -> String {
-    MD5.hash(Array(text.utf8)).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+    MD5.hash(text.bytes).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
   }
 
   mutating func receive(signal: String, _ host: inout ServerHost) throws(ServerHalt) {

@@ -53,19 +53,19 @@ package struct PostgresMessages: Sendable {
       for column in result.columns {
         // Clients right-align numbers by type: OID 23 is `int4`, and 25 is `text`.
         let type = column.isNumber ? 23 : 25
-        body += Array(column.name.utf8) + [0] + Self.number(0, 6) + Self.number(type, 4)
+        body += column.name.bytes + [0] + Self.number(0, 6) + Self.number(type, 4)
         body += Self.number(-1, 2) + Self.number(-1, 4) + Self.number(0, 2)
       }
       add("T", body)
       for row in result.rows {
         var body = Self.number(row.count, 2)
         for value in row {
-          body += value.map { Self.number($0.utf8.count, 4) + Array($0.utf8) } ?? Self.number(-1, 4)
+          body += value.map { Self.number($0.utf8.count, 4) + $0.bytes } ?? Self.number(-1, 4)
         }
         add("D", body)
       }
     }
-    add("C", Array(result.tag.utf8) + [0])
+    add("C", result.tag.bytes + [0])
   }
 
   mutating func fail(_ problem: SQLProblem, _ severity: String) {

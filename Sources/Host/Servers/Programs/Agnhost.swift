@@ -136,7 +136,7 @@ struct Agnhost: HTTPHandler {
       if case .bytes(let bytes) = try host.ask(target, port, request.bytes),
         let answer = HTTPResponse(bytes, isClosed: true)
       {
-        found.append(String(decoding: answer.body, as: UTF8.self))
+        found.append(answer.body.text)
       } else {
         problems.append("dial tcp \(target):\(port): connect: connection refused")
       }

@@ -47,7 +47,7 @@ struct EchoServer: HTTPHandler {
       \(headers)
 
       Request Body:
-      \(request.body.isEmpty ? "\t-no body in request-" : String(decoding: request.body, as: UTF8.self))
+      \(request.body.isEmpty ? "\t-no body in request-" : request.body.text)
 
 
       """

@@ -18,7 +18,7 @@ struct RequestEcho: HTTPHandler {
     let head: String =
       "Request served by \(host.hostName)\n\n\(request.version) \(request.method) \(request.target)\n\nHost: \(request.headers["Host"] ?? "")\n"
     let body: String =
-      request.body.isEmpty ? "" : "\n" + String(decoding: request.body, as: UTF8.self)
+      request.body.isEmpty ? "" : "\n" + request.body.text
     return HTTPResponse(200, head + headers.joined() + body, type: "text/plain")
   }
 }

@@ -161,7 +161,7 @@ extension Redis {
       let new = (text() ?? "") + arguments[1]
       keys[key] = .text(new)
       return .number(Int64(new.utf8.count))
-    case "STRLEN": return .number(Int64(text()?.utf8.count ?? 0))
+    case "STRLEN": return .number(Int64(text()?.bytes.count ?? 0))
     default: return nil
     }
   }

@@ -102,7 +102,7 @@ extension Redis: TimedServer {
   /// With `appendonly yes`, Redis ignores the snapshot even if there is no append-only file yet.
   mutating func load(_ host: inout ServerHost) throws(ServerHalt) {
     if let text = try? host.read(isAppendOnly ? appendOnlyPath : snapshotPath) {
-      var rest = Array(text.utf8).drop { $0 != UInt8(ascii: "*") }
+      var rest = text.bytes.drop { $0 != UInt8(ascii: "*") }
       while let (reply, more) = RedisReply.read(rest), case .list(let items) = reply {
         let words = items.map { if case .text(let word?) = $0 { word } else { "" } }
         if let name = words.first { _ = run(name, Array(words.dropFirst()), now: 0) }

@@ -220,10 +220,10 @@ struct Redis: DatabaseServer, Server {
         rest = rest[(end + 1)...]
       }
       guard let name = words.first?.uppercased() else { continue }
-      if name == "QUIT" { return .bytes(Array((text + "+OK\r\n").utf8), closes: true) }
+      if name == "QUIT" { return .bytes((text + "+OK\r\n").bytes, closes: true) }
       text += try reply(name, Array(words.dropFirst()), request, &host).wire
     }
-    return .bytes(Array(text.utf8), closes: false)
+    return .bytes(text.bytes, closes: false)
   }
 
   private mutating func reply(

@@ -45,7 +45,7 @@ package indirect enum RedisReply: Hashable, Sendable {
     case .error(let text): "-\(text)\r\n"
     case .number(let number): ":\(number)\r\n"
     case .text(nil): "$-1\r\n"
-    case .text(let text?): "$\(text.utf8.count)\r\n\(text)\r\n"
+    case .text(let text?): "$\(text.bytes.count)\r\n\(text)\r\n"
     case .list(let items): "*\(items.count)\r\n" + items.map(\.wire).joined()
     }
   }
@@ -64,7 +64,7 @@ package indirect enum RedisReply: Hashable, Sendable {
     else {
       return nil
     }
-    let line = String(decoding: bytes[(bytes.startIndex + 1)..<end], as: UTF8.self)
+    let line = bytes[(bytes.startIndex + 1)..<end].text
     var rest = bytes[(end + 2)...]
     switch kind {
     case UInt8(ascii: "+"): return (.simple(line), rest)
@@ -73,7 +73,7 @@ package indirect enum RedisReply: Hashable, Sendable {
     case UInt8(ascii: "$"):
       guard let count = Int(line), count >= 0 else { return (.text(nil), rest) }
       guard count < 1 << 29, rest.count >= count + 2 else { return nil }
-      let text = String(decoding: rest.prefix(count), as: UTF8.self)
+      let text = rest.prefix(count).text
       return (.text(text), rest.dropFirst(count + 2))
     case UInt8(ascii: "*") where depth < 8:
       var items: [RedisReply] = []

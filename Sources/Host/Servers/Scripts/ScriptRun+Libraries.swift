@@ -216,7 +216,7 @@ extension ScriptRun {
         }.joined())
     case "JSON.parse", "json.loads": return try parseJSON(first)
     case "encodeURIComponent": return .text(URLPath.encoded(first))
-    case "decodeURIComponent": return .text(URLPath.decoded(first))
+    case "decodeURIComponent": return .text(first.percentDecoded)
     // Errors.
     case _ where name.hasSuffix("Error") || name == "Exception":
       let message = args.values.isEmpty ? "" : first

@@ -138,7 +138,7 @@ extension ScriptRun {
     let port = memory[client].fields["port"].map { text($0) } ?? ""
     let answer: UpstreamResponse
     do throws(ServerHalt) {
-      answer = try host.ask(server, UInt16(port) ?? 6379, Array(command.utf8))
+      answer = try host.ask(server, UInt16(port) ?? 6379, command.bytes)
     } catch { throw .host(error) }
     let isPython = language == .python
     switch answer {

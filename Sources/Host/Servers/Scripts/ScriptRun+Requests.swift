@@ -85,7 +85,7 @@ extension ScriptRun {
     var headers = ScriptFields()
     for (name, value) in httpRequest.queryItems { query[name] = .text(value) }
     for line in httpRequest.headers.lines { headers[line.name.lowercased()] = .text(line.value) }
-    let body = String(decoding: httpRequest.body, as: UTF8.self)
+    let body = httpRequest.body.text
     var parsed = ScriptValue.nothing
     var form = ScriptFields()
     if headers["content-type"].map({ text($0).contains("json") }) ?? false {
@@ -94,8 +94,8 @@ extension ScriptRun {
       for pair in body.split(separator: "&") where pair.contains("=") {
         let name = String(pair.prefix { $0 != "=" })
         form[name] = .text(
-          URLPath.decoded(
-            String(pair.dropFirst(name.count + 1)).replacing("+", with: " ")))
+
+          String(pair.dropFirst(name.count + 1)).replacing("+", with: " ").percentDecoded)
       }
     }
     let arguments = record(query)
@@ -127,7 +127,7 @@ extension ScriptRun {
       if part == "*" { continue }
       if let first = part.first, ":<{".contains(first) {
         let name = part.dropFirst().filter { $0 != ">" && $0 != "}" }.split(separator: ":").last
-        let text = URLPath.decoded(String(segment))
+        let text = String(segment).percentDecoded
         fields[String(name ?? "")] =
           part.hasPrefix("<int:") ? Int64(text).map { .number($0) } ?? .text(text) : .text(text)
       } else if part != segment {
@@ -200,7 +200,7 @@ extension ScriptRun {
     let status: Int =
       if case .number(let number)? = reply.fields["status"] { Int(clamping: number) } else { 200 }
     var result = HTTPResponse(
-      status, body: Array((reply.fields["body"].map { text($0) } ?? "").utf8))
+      status, body: (reply.fields["body"].map { text($0) } ?? "").bytes)
     let headers = reply.fields["headers"].flatMap { object($0) }?.fields ?? ScriptFields()
     for name in headers.names { result.headers.add(name, text(headers[name] ?? .nothing)) }
     return result

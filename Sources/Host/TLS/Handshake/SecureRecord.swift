@@ -1,3 +1,5 @@
+import Hashing
+
 /// A TLS record (RFC 8446, section 5). The first four constants are content types.
 package struct SecureRecord: Hashable, Sendable {
   static let changeCipher: UInt8 = 20
@@ -93,6 +95,6 @@ struct ByteStream {
 
   /// Derives a seed from bytes (FNV-1a).
   static func seed(_ bytes: [UInt8]) -> UInt64 {
-    bytes.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
+    FNV.hash64(bytes)
   }
 }

@@ -1,4 +1,5 @@
 import ClusterAPI
+import Hashing
 import Resources
 import Simulation
 import Store
@@ -40,7 +41,7 @@ enum ServiceAccountAdmission {
     // Upstream generates a random volume name for each pod. Here the name is derived from the
     // owner's UID, so that an owner's pods can share one spec in memory.
     var ownerRandom = Random(
-      seed: owner.uid.utf8.reduce(7) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 })
+      seed: FNV.hash64(owner.uid.utf8, start: 7))
     mountToken(&pod, &ownerRandom)
   }
 

@@ -16,13 +16,13 @@ package enum CalicoName {
   static func chain(_ prefix: String, _ suffix: String) -> String {
     let limit = 28
     if prefix.utf8.count + suffix.utf8.count <= limit { return prefix + suffix }
-    let hash = base64(SHA256.bytes(of: Array(suffix.utf8)))
+    let hash = Base64.urlEncoded(SHA256.bytes(of: Array(suffix.utf8)))
     return prefix + "_" + hash.prefix(limit - 1 - prefix.utf8.count)
   }
 
   /// An ID of the form `PREFIX:HASH` (`MakeUniqueID`).
   static func unique(_ prefix: String, _ content: String) -> String {
-    prefix + ":" + base64(SHA256.shortBytes(of: Array("\(prefix):\(content)".utf8)))
+    prefix + ":" + Base64.urlEncoded(SHA256.shortBytes(of: Array("\(prefix):\(content)".utf8)))
   }
 
   /// The name of an IPv4 IP set, truncated to the kernel's limit of 31 characters.
@@ -34,23 +34,7 @@ package enum CalicoName {
     var hash = SHA256.shortBytes(of: Array(chain.utf8))
     return rules.map { rule in
       hash = SHA256.shortBytes(of: hash + Array(rule.utf8))
-      return String(base64(hash).prefix(16))
+      return String(Base64.urlEncoded(hash).prefix(16))
     }
-  }
-
-  /// Base64 for URLs, without padding (RFC 4648, section 5).
-  static func base64(_ bytes: [UInt8]) -> String {
-    let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
-    var text: [UInt8] = []
-    for start in stride(from: 0, to: bytes.count, by: 3) {
-      let group = bytes[start..<min(start + 3, bytes.count)]
-      let bits = (0..<3).reduce(UInt32(0)) { bits, index in
-        bits << 8 | (index < group.count ? UInt32(group[group.startIndex + index]) : 0)
-      }
-      for index in 0...group.count {
-        text.append(alphabet[Int(bits >> UInt32(18 - 6 * index) & 63)])
-      }
-    }
-    return String(decoding: text, as: UTF8.self)
   }
 }

@@ -111,7 +111,7 @@ enum ConnectionHandler {
       isName = true
     case .connection(let host, let port, let bytes, let isSecure):
       arguments += [host, String(port)] + (isSecure ? [Exchange.secure] : [])
-      input = Exchange.text(bytes)
+      input = bytes.text
       env.network?.noteRelay(of: incoming, to: "\(host):\(port)", bytes)
     }
     // A request to a published port arrived on the machine, but the server connects from its own
@@ -151,7 +151,7 @@ enum ConnectionHandler {
     let text = process.output.text
     let answer: UpstreamResponse =
       switch status {
-      case 0: exchange.isName ? .addresses([text]) : .bytes(Exchange.bytes(text))
+      case 0: exchange.isName ? .addresses([text]) : .bytes(text.bytes)
       case Exchange.unknownName: exchange.isName ? .addresses([]) : .unknownName
       case Exchange.refused: .refused
       case Exchange.notSecure: .notSecure

@@ -24,12 +24,12 @@ extension System {
     let status: Int32?
     do throws(Halt) {
       status = try runTool(
-        [Dialer.tool.name, host, "\(port)", "\(timeout.count * 1000)"], input: "")
+        [Dialer.tool.name, host, "\(port)", "\(timeout.count * 1000)"], input: [])
     } catch {
       if case .exit = error { _ = endCapture() }
       throw error
     }
-    let text = String(endCapture().prefix { $0 != "\n" })
+    let text = String(endCapture().text.prefix { $0 != "\n" })
     guard let status else {
       return .failed("dial tcp \(host):\(port): connect: connection refused")
     }

@@ -92,7 +92,7 @@ extension System {
         let node = FileNode(item.isFolder ? .folder : content, user: 1000, group: 1000)
         files.append(TarArchive.Entry(item.path, node))
         guard bytes <= Self.sharedSizeLimit.count else { throw refuse(Self.sharedSizeLimit) }
-        guard item.isFolder, isRecursive, case .text(let text) = content else { continue }
+        guard item.isFolder, isRecursive, let text = content.storedText else { continue }
         pending += text.split(separator: "\n").map { line in
           let isFolder = line.hasSuffix("/")
           return (item.path + "/" + line.dropLast(isFolder ? 1 : 0), isFolder)

@@ -40,10 +40,10 @@ package struct APIExchange: Hashable, Sendable {
       ("Cache-Control", "no-cache, private"), ("Content-Type", "application/json"),
       ("Date", HTTPDate(system.now().unixSeconds).header), ("Transfer-Encoding", "chunked"),
     ])
-    system.print(Exchange.text(HTTPResponse(200, headers: headers).bytes()), terminator: "")
+    system.print(HTTPResponse(200, headers: headers).bytes().text, terminator: "")
     while let line = try stream.next(&system) {
       let size = String(line.utf8.count, radix: 16)
-      system.print(size + "\r\n" + Exchange.text(Array(line.utf8)), terminator: "\r\n")
+      system.print(size + "\r\n" + line, terminator: "\r\n")
     }
     system.print("0\r\n", terminator: "\r\n")
   }
@@ -52,7 +52,7 @@ package struct APIExchange: Hashable, Sendable {
     var answer = answer
     answer.headers["Date"] = HTTPDate(system.now().unixSeconds).header
     answer.headers["Content-Length"] = String(answer.body.count)
-    system.print(Exchange.text(answer.bytes(toHead: isHead)), terminator: "")
+    system.print(answer.bytes(toHead: isHead).text, terminator: "")
   }
 
   /// Handles a request. Returns nil for a watch, whose response has already been streamed.
@@ -139,7 +139,7 @@ package struct APIExchange: Hashable, Sendable {
       headers: HTTPHeaders([
         ("Cache-Control", "no-cache, private"),
         ("Content-Type", isText ? "text/plain; charset=utf-8" : "application/json"),
-      ]), body: Array(text.utf8))
+      ]), body: text.bytes)
   }
 
   /// The log of a container: `…/pods/web/log?container=app&tailLines=5`.

@@ -198,7 +198,7 @@ extension World {
   mutating func flushExchange(_ pid: Int, cause: EventID?) -> Bool {
     guard case .exchange(var exchange) = processes[pid].role else { return true }
     let pieces = processes[pid].output.dropFirst(exchange.sent).filter { $0.stream == .output }
-    var bytes = Exchange.bytes(pieces.map(\.text).joined())
+    var bytes = pieces.map(\.text).joined().bytes
     if let sealed = exchange.session?.seal(bytes) { bytes = exchange.handshakeBytes + sealed }
     exchange.sent = processes[pid].output.count
     exchange.handshakeBytes = []

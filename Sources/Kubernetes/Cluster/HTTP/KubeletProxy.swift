@@ -98,6 +98,6 @@ struct KubeletProxy {
   private static func response(_ code: Int, _ text: String) -> HTTPResponse {
     let type = text.hasPrefix("{") ? "application/json" : "text/plain; charset=utf-8"
     return HTTPResponse(
-      code, headers: HTTPHeaders([("Content-Type", type)]), body: Array(text.utf8))
+      code, headers: HTTPHeaders([("Content-Type", type)]), body: text.bytes)
   }
 }

@@ -41,12 +41,12 @@ struct PodProxy {
     let words =
       [Exchange.tool.name, backend.address, String(backend.port)]
       + (target.isSecure ? [Exchange.secure] : [])
-    let input = Exchange.text(inner.bytes)
+    let input = inner.bytes.text
     system.beginCapture()
     let status = try system.within(context) { system throws(Halt) in
-      try system.runTool(words, input: input)
+      try system.runTool(words, input: input.bytes)
     }
-    let bytes = Exchange.bytes(system.endCapture())
+    let bytes = system.endCapture()
     if status == 0, var answer = HTTPResponse(bytes, isClosed: true) {
       answer.headers["Connection"] = nil
       answer.headers["Transfer-Encoding"] = nil

@@ -16,7 +16,7 @@ package struct ResourcePath {
   package init(_ target: String) {
     self.target = target
     let halves = target.split(separator: "?", maxSplits: 1).map(String.init)
-    var parts = (halves.first ?? "").split(separator: "/").map { URLPath.decoded(String($0)) }
+    var parts = (halves.first ?? "").split(separator: "/").map { String($0).percentDecoded }
     // The group and version take two segments in `/api/v1` and three in `/apis/GROUP/VERSION`.
     let start: Int = parts.first == "api" ? 2 : 3
     hasWatchPrefix = parts.count > start + 1 && parts[start] == "watch"
@@ -24,7 +24,7 @@ package struct ResourcePath {
     self.parts = parts
     options = (halves.count > 1 ? halves[1] : "").split(separator: "&").map { pair in
       let sides = pair.split(separator: "=", maxSplits: 1).map {
-        URLPath.decoded(String($0).replacing("+", with: " "))
+        String($0).replacing("+", with: " ").percentDecoded
       }
       return (sides.first ?? "", sides.count > 1 ? sides[1] : "")
     }

@@ -6,8 +6,8 @@ package struct ClientInput: Sendable {
   private let text: String
   private var lines: ArraySlice<String>
 
-  package init(_ text: String) {
-    self.text = text
+  package init(_ bytes: Bytes) {
+    text = bytes.text
     lines = Lines.split(text)[...]
   }
 

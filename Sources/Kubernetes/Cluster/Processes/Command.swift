@@ -9,7 +9,7 @@ package protocol Command: Sendable {
   func words(after path: [String]) -> [String]
   /// Runs the command and returns its exit code. `arguments` does not include the command's name.
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32
 }
 

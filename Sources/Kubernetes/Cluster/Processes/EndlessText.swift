@@ -1,11 +1,12 @@
 import Messages
+import Tree
 
 /// A stream that never ends, such as the output of `yes`.
 ///
 /// The stages of a pipeline run one after another, so the writer cannot wait for its reader. It
 /// passes this on instead, and the reader asks for longer and longer beginnings until it has enough.
 package final class EndlessText: Sendable {
-  package typealias Beginning = @Sendable (_ size: Int, inout System) throws(Halt) -> String
+  package typealias Beginning = @Sendable (_ size: Int, inout System) throws(Halt) -> Bytes
 
   package static let limit = Limit(mebibytes: 4, "of endless output", "（无穷输出）")
 
@@ -21,7 +22,7 @@ package final class EndlessText: Sendable {
 
   /// The same stream, with each beginning transformed.
   package func map(
-    _ transform: @escaping @Sendable (String, inout System) throws(Halt) -> String
+    _ transform: @escaping @Sendable (Bytes, inout System) throws(Halt) -> Bytes
   ) -> EndlessText {
     EndlessText(from: writer) { [beginning] size, system throws(Halt) in
       try transform(try beginning(size, &system), &system)
@@ -47,7 +48,7 @@ extension System {
   package mutating func print(endless text: EndlessText) throws(Halt) -> Int32 {
     guard writesToPipe else { throw refuse(EndlessText.limit, by: text.writer) }
     let last: Int = pipeReaders.count - 1
-    let earlier: String = capturedSoFar
+    let earlier: Bytes = capturedSoFar
     if pipeReaders[last].endless == nil {
       pipeReaders[last].endless = text.map { beginning, _ in earlier + beginning }
     }

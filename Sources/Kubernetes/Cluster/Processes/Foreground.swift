@@ -21,14 +21,14 @@ extension System {
     // Under `timeout`, the real command would not run forever either.
     guard deadline == nil else { return }
     if world.process(pid)?.role == .typed {
-      return write(notice[context.language], to: .screen(.error))
+      return write(notice[context.language].bytes, to: .screen(.error))
     }
     guard interactiveShellDepth > 0 else { return }
     // An attached shell uses its client's language. The text is recorded because the client may change.
     let client: Int? = world.attachments.last { $0.other == pid }?.pid
     let text: String? = client.flatMap { world.process($0) }.map { notice[$0.context.language] }
     if case .text(let recorded?) = tape.perform(at: { .text(text) }) {
-      write(recorded, to: .screen(.error))
+      write(recorded.bytes, to: .screen(.error))
     }
   }
 

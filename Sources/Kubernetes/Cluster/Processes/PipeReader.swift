@@ -43,7 +43,7 @@ extension System {
   /// reader has closed its pipe.
   mutating func previewPipes(during call: Syscall) -> Bool {
     guard outputSink == innermostBuffer else { return true }
-    let size = capturedSoFar.utf8.count
+    let size = capturedSoFar.count
     for index in pipeReaders.indices.reversed() {
       let reader = pipeReaders[index]
       if reader.pipe == outputSink {

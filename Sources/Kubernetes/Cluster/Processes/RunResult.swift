@@ -139,11 +139,11 @@ extension Process {
           "此行已终止：\(limit.chinese)。已完成的更改会保留。请拆成几条命令，或限制循环次数。\n")
         // A polling loop without a deadline has a more specific message.
         let inLoop: Text? = deadline != nil ? nil : poll?.wrappedValue.message(at: system.world.now)
-        system.pieces.append(.error, (inLoop ?? message)[context.language])
+        system.pieces.append(.error, (inLoop ?? message)[context.language].bytes)
         status = 124
       case .spent:
         // Exit as if the kernel's OOM killer had ended the process.
-        system.pieces.append(.error, system.spentText() + "\n")
+        system.pieces.append(.error, (system.spentText() + "\n").bytes)
         status = 137
       }
     }

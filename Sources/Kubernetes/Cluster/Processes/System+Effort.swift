@@ -49,7 +49,7 @@ extension System {
     refusalCount += 1
     let name: String = program ?? running.last?.words.first ?? "sh"
     if !isPreview {
-      write(limit.message(from: name)[context.language] + "\n", to: .screen(.error))
+      write((limit.message(from: name)[context.language] + "\n").bytes, to: .screen(.error))
     }
     return .refused
   }

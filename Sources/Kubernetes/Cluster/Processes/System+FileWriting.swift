@@ -1,5 +1,6 @@
 import Files
 import Messages
+import Tree
 
 // Changing files and directories. Changes affect only the simulated disks, never the real disk.
 extension System {
@@ -9,7 +10,12 @@ extension System {
   /// or nil on success.
   @discardableResult
   package mutating func writeFile(_ path: String, _ text: String) -> FileProblem? {
-    writeFile(path, content: .text(text))
+    writeFile(path, text.bytes)
+  }
+
+  @discardableResult
+  package mutating func writeFile(_ path: String, _ bytes: Bytes) -> FileProblem? {
+    writeFile(path, content: .bytes(bytes))
   }
 
   @discardableResult
@@ -62,10 +68,10 @@ extension System {
     }
   }
 
-  package mutating func appendFile(_ path: String, _ text: String) throws(Halt) -> FileProblem? {
+  package mutating func appendFile(_ path: String, _ bytes: Bytes) throws(Halt) -> FileProblem? {
     switch try open(path, appending: true) {
     case .success(let location):
-      append(text, to: location)
+      append(bytes, to: location)
       return nil
     case .failure(let problem): return problem
     }
@@ -75,11 +81,11 @@ extension System {
   package mutating func open(
     _ path: String, appending: Bool
   ) throws(Halt) -> Result<FileLocation, FileProblem> {
-    var existing = ""
+    var existing: Bytes = []
     // Before appending, copy up the existing content from the layer or disk below.
     if appending {
       switch try find(path) {
-      case .text(let text): existing = text
+      case .bytes(let bytes): existing = bytes
       case .folder: return .failure(.isFolder)
       case .missing: break
       }
@@ -122,17 +128,17 @@ extension System {
     return nil
   }
 
-  mutating func append(_ text: String, to location: FileLocation) {
+  mutating func append(_ bytes: Bytes, to location: FileLocation) {
     if isPreview || effort.isSpent { return }
-    // In a replay, `disks` already holds this text and later ones.
+    // In a replay, `disks` already holds these bytes and later ones.
     if writeCount >= progress.writes {
-      let existing: String? = disks[location.disk]?.text(at: location.path)
-      let size: Int = (existing?.utf8.count ?? 0) + text.utf8.count
+      let existing: Bytes? = disks[location.disk]?.node(at: location.path)?.bytes
+      let size: Int = (existing?.count ?? 0) + bytes.count
       guard size <= Self.fileLimit.count else { return endAtFileLimit() }
       // Each append copies the file, which matters above a mebibyte.
       effort.spend((size >> 20) * 1_000)
     }
-    make(.append(location, text, time: world.now.unixSeconds))
+    make(.append(location, bytes, time: world.now.unixSeconds))
   }
 
   /// Ends the whole program, because a write cannot throw.
@@ -143,9 +149,9 @@ extension System {
 
   /// Charges for the content of a file. Binary data, as from `dd` or `truncate`, is much cheaper to
   /// create than text.
-  mutating func spend(storing text: String) {
-    let isBinary: Bool = text.utf8.suffix(1_024).contains { $0 < 8 }
-    effort.spend(bytes: text.utf8.count / (isBinary ? 16 : 1))
+  mutating func spend(storing bytes: Bytes) {
+    let isBinary: Bool = bytes.suffix(1_024).contains { $0 < 8 }
+    effort.spend(bytes: bytes.count / (isBinary ? 16 : 1))
   }
 
   /// Makes the change that `work` computes, if the file system allows it. On the workstation, a
@@ -155,9 +161,9 @@ extension System {
     at path: String, _ content: FileNode.Content?,
     _ work: (FileView, Disks, FileUser) throws(FileProblem) -> FileChange
   ) -> FileProblem? {
-    if case .text(let text)? = content {
-      spend(storing: text)
-      if text.utf8.count > Self.fileLimit.count { endAtFileLimit() }
+    if case .bytes(let bytes)? = content {
+      spend(storing: bytes)
+      if bytes.count > Self.fileLimit.count { endAtFileLimit() }
     }
     if isPreview || effort.isSpent { return nil }
     reportRootRights(at: path, work)

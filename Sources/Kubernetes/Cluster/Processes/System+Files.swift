@@ -5,10 +5,14 @@ import Tree
 
 /// The result of looking up a path.
 package enum FileLookup: Sendable {
-  case text(String)
+  case bytes(Bytes)
   case folder
   /// With the operating system's error, or empty if the path simply does not exist.
   case missing(String)
+
+  package var bytes: Bytes? { if case .bytes(let bytes) = self { bytes } else { nil } }
+  /// For a program that reads text.
+  package var text: String? { bytes?.text }
 }
 
 /// Like `FileLookup`, without reading a deferred file.
@@ -109,7 +113,7 @@ extension System {
   package mutating func find(_ path: String) throws(Halt) -> FileLookup {
     switch try content(at: path) {
     case .file(let content):
-      return FileNode(content).text.map { .text($0) } ?? .missing(FileProblem.denied.text)
+      return FileNode(content).bytes.map { .bytes($0) } ?? .missing(FileProblem.denied.text)
     case .folder:
       if failure == nil { recordRead(of: absolute(path), .isFolder) }
       return .folder
@@ -208,7 +212,7 @@ extension System {
   /// Returns a file's text, or exits with kubectl's error message.
   package mutating func readFile(_ path: String) throws(Halt) -> String {
     switch try find(path) {
-    case .text(let text): return text
+    case .bytes(let bytes): return bytes.text
     case .folder: throw .failure("error: read \(path): is a directory")
     case .missing(let problem):
       let isMissing = problem.isEmpty || problem == "no such file or directory"

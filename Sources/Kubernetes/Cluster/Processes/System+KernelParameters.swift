@@ -23,7 +23,7 @@ extension System {
       _ = endCapture()
       errorSink = errors
     }
-    return try runTool(["sysctl"] + arguments, input: "") == 0 ? capturedSoFar : nil
+    return try runTool(["sysctl"] + arguments, input: []) == 0 ? capturedSoFar.text : nil
   }
 
   /// The text of a file in `/proc/sys`; nil for any other path.

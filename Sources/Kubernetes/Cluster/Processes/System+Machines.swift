@@ -1,17 +1,18 @@
 import Machines
+import Tree
 
 extension System {
   /// Runs a network tool, such as curl, at the program's place, and relays its output. Returns its
   /// exit code, or nil if the place has no network.
   package mutating func runTool(
-    _ arguments: [String], input: String
+    _ arguments: [String], input: Bytes
   ) throws(Halt) -> Int32? {
     let name: Substring = arguments.first?.split(separator: "/").last ?? ""
     if name == "curl" || name == "wget" { try refreshBindMounts() }
     guard
       case .number(let tool) = try perform(
         .startTool(
-          arguments, input: input, context.network ?? context.place, account: context.account)),
+          arguments, input: input.text, context.network ?? context.place, account: context.account)),
       tool >= 0
     else { return nil }
     var seen = 0
@@ -21,15 +22,15 @@ extension System {
       for piece in pieces {
         seen += piece.text.utf8.count
         guard let file = piece.file else {
-          write(piece.text, to: piece.isError ? errorSink : outputSink)
+          write(piece.text.bytes, to: piece.isError ? errorSink : outputSink)
           continue
         }
         if let problem = writeFile(file, piece.text) {
           if name == "curl" {
-            write("curl: (23) Failure writing output to destination\n", to: errorSink)
+            printError("curl: (23) Failure writing output to destination")
             return 23
           }
-          write("\(name): \(file): \(problem.text)\n", to: errorSink)
+          printError("\(name): \(file): \(problem.text)")
           return 3
         }
       }
@@ -55,8 +56,8 @@ extension System {
   }
 
   /// Returns and clears the standard input for the line that is starting.
-  package mutating func takeStandardInput() -> String {
-    defer { standardInput = "" }
+  package mutating func takeStandardInput() -> Bytes {
+    defer { standardInput = [] }
     return standardInput
   }
 }

@@ -1,4 +1,5 @@
 import Files
+import Tree
 
 /// The destination of an output stream.
 package enum Sink: Hashable, Sendable {
@@ -25,17 +26,12 @@ struct Pieces: Sendable {
 
   init(after progress: Process.Progress) { shown = (progress.output, progress.error) }
 
-  mutating func append(_ stream: Process.Stream, _ text: String) {
+  mutating func append(_ stream: Process.Stream, _ bytes: Bytes) {
     let alreadyShown = stream == .output ? shown.output - outputs : shown.error - errors
-    if stream == .output { outputs += text.utf8.count } else { errors += text.utf8.count }
-    guard alreadyShown < text.utf8.count else { return }
+    if stream == .output { outputs += bytes.count } else { errors += bytes.count }
+    guard alreadyShown < bytes.count else { return }
     shown = (max(shown.output, outputs), max(shown.error, errors))
-    unseen.append(
-      (
-        stream,
-        alreadyShown == 0
-          ? text : String(decoding: text.utf8.dropFirst(alreadyShown), as: UTF8.self)
-      ))
+    unseen.append((stream, bytes.dropFirst(alreadyShown).text))
   }
 
   /// Continues after output that an earlier run has shown.
@@ -62,26 +58,28 @@ struct Pieces: Sendable {
 
 extension System {
   package mutating func print(_ text: String, terminator: String = "\n") {
-    write(text + terminator, to: outputSink)
+    write((text + terminator).bytes, to: outputSink)
   }
 
   package mutating func printError(_ text: String, terminator: String = "\n") {
-    write(text + terminator, to: errorSink)
+    write((text + terminator).bytes, to: errorSink)
   }
 
-  /// Writes text to a sink; drops it when the program has exceeded its effort limit and is about to be ended.
-  package mutating func write(_ text: String, to sink: Sink) {
+  package mutating func write(_ bytes: Bytes) { write(bytes, to: outputSink) }
+
+  /// Writes to a sink; drops the bytes when the program has exceeded its effort limit and is about to be ended.
+  package mutating func write(_ bytes: Bytes, to sink: Sink) {
     if case .both(let first, let second) = sink {
-      write(text, to: first)
-      return write(text, to: second)
+      write(bytes, to: first)
+      return write(bytes, to: second)
     }
-    if sink.isFile { spend(storing: text) } else { effort.spend(bytes: text.utf8.count) }
+    if sink.isFile { spend(storing: bytes) } else { effort.spend(bytes: bytes.count) }
     if effort.isSpent { return }
-    notePrinted(text, to: sink)
+    notePrinted(bytes, to: sink)
     switch sink {
-    case .screen(let stream): pieces.append(stream, text)
-    case .buffer(let number): buffers[number] += text
-    case .file(let location): if !text.isEmpty { append(text, to: location) }
+    case .screen(let stream): pieces.append(stream, bytes)
+    case .buffer(let number): buffers[number] += bytes
+    case .file(let location): if !bytes.isEmpty { append(bytes, to: location) }
     case .nowhere, .both: break
     }
   }
@@ -89,18 +87,18 @@ extension System {
   /// Redirects standard output to a new buffer, until `endCapture` returns its contents.
   package mutating func beginCapture() {
     captured.append(outputSink)
-    buffers.append("")
+    buffers.append([])
     outputSink = .buffer(buffers.count - 1)
   }
 
-  package mutating func endCapture() -> String {
-    guard let before = captured.popLast() else { return "" }
+  package mutating func endCapture() -> Bytes {
+    guard let before = captured.popLast() else { return [] }
     outputSink = before
-    return buffers.popLast() ?? ""
+    return buffers.popLast() ?? []
   }
 
   /// The output in the innermost capture so far.
-  package var capturedSoFar: String { buffers.last ?? "" }
+  package var capturedSoFar: Bytes { buffers.last ?? [] }
 }
 
 extension System {
@@ -112,6 +110,6 @@ extension System {
   /// Prints a line of a pipe's preview to `sink`, unless that is a file.
   package mutating func show(_ line: String, beside sink: Sink) {
     if sink.isFile { return }
-    write(line + "\n", to: sink)
+    write((line + "\n").bytes, to: sink)
   }
 }

@@ -1,4 +1,5 @@
 import Simulation
+import Tree
 
 /// The saved progress of a part of a program. On the tape, it replaces the results of all calls
 /// that the part has made.
@@ -9,7 +10,7 @@ package struct FinishedPart: Sendable {
 
   struct Printed: Sendable {
     let sink: Sink
-    var text: String
+    var bytes: Bytes
   }
 }
 
@@ -34,7 +35,7 @@ extension System {
   package mutating func keptOutcome() -> (any Sendable)? {
     guard case .part(let part)? = tape.next else { return nil }
     _ = tape.perform(at: { .part(part) })
-    for piece in part.printed { write(piece.text, to: piece.sink) }
+    for piece in part.printed { write(piece.bytes, to: piece.sink) }
     return part.outcome
   }
 
@@ -50,16 +51,16 @@ extension System {
 
   /// Records the output of the current part. Short pieces are merged, except for writes to a file,
   /// each of which counts as a separate change.
-  mutating func notePrinted(_ text: String, to sink: Sink) {
+  mutating func notePrinted(_ bytes: Bytes, to sink: Sink) {
     guard let count = printedInPart?.count else { return }
     var isFile = false
     if case .file = sink { isFile = true }
     if !isFile, count > 0, let last = printedInPart?[count - 1], last.sink == sink,
-      last.text.utf8.count < Self.shortPiece
+      last.bytes.count < Self.shortPiece
     {
-      printedInPart?[count - 1].text += text
+      printedInPart?[count - 1].bytes += bytes
     } else {
-      printedInPart?.append(FinishedPart.Printed(sink: sink, text: text))
+      printedInPart?.append(FinishedPart.Printed(sink: sink, bytes: bytes))
     }
   }
 }

@@ -1,4 +1,5 @@
 import Files
+import Tree
 
 // Input that a client pipes to the main process of a container (`docker run -i`, `kubectl run -i`).
 //
@@ -12,7 +13,7 @@ extension System {
   package mutating func openPipe(to place: ProcessContext.Place) { setPipe(of: place, String(pid)) }
 
   /// In a container's main process, waits for the input that a client pipes to it; nil without such a client.
-  package mutating func readPipedInput() throws(Halt) -> String? {
+  package mutating func readPipedInput() throws(Halt) -> Bytes? {
     guard hasOpenInput, let location = Self.pipe(of: context.place) else { return nil }
     var isOpen: Bool = false
     if case .node(let node)? = disks[location.disk, location.path],
@@ -30,8 +31,8 @@ extension System {
   package var hasOpenInput: Bool { context.isInteractive && isContainerProgram }
 
   /// Waits until a client attaches, and returns all that is piped to that client.
-  package mutating func awaitAttachedInput() throws(Halt) -> String {
-    try readLine(prompt: Self.pipePrompt) ?? ""
+  package mutating func awaitAttachedInput() throws(Halt) -> Bytes {
+    try readLine(prompt: Self.pipePrompt)?.bytes ?? []
   }
 
   private mutating func setPipe(of place: ProcessContext.Place, _ client: String) {

@@ -18,8 +18,8 @@ extension System {
         .serve(words, namespace ?? context.place, session, isRedirected: isRedirected))
     else { return 0 }
     record(call)
-    write(output, to: outputSink)
-    write(error, to: errorSink)
+    write(output.bytes, to: outputSink)
+    write(error.bytes, to: errorSink)
     return status
   }
 

@@ -32,7 +32,7 @@ extension System {
       }
       // A read gives the reason, and older transcripts and saved files have only that.
       switch try find(path) {
-      case .text(let text): disk.nodes[path] = .success(FileNode(.text(text)))
+      case .bytes(let bytes): disk.nodes[path] = .success(FileNode(.bytes(bytes)))
       case .folder: disk.nodes[path] = .success(.folder)
       case .missing(let reason):
         if reason == FileProblem.denied.text { disk.nodes[path] = .failure(.denied) }

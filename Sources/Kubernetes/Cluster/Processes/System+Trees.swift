@@ -69,7 +69,7 @@ extension System {
       let keepsMode: Bool = keepsModes && realPath(destination) != nil
       let problem: FileProblem? =
         switch entry.node.content {
-        case .text, .deferred: writeFile(destination, content: entry.node.content)
+        case .bytes, .deferred: writeFile(destination, content: entry.node.content)
         case .folder: makeFolder(destination)
         case .link: make(entry.node.content, at: destination)
         }

@@ -37,7 +37,7 @@ import Tree
 /// - To get only names and sizes, use `survey`, which puts no file contents in the transcript.
 /// - Read a folder inside `walking`, which tells the read policy why the files are needed.
 /// - A copied disk file becomes a `DeferredFile`, whose contents enter the transcript only when
-///   `FileNode.text` or `find` reads them. Code that only copies, measures or compares files must
+///   `FileNode.bytes` or `find` reads them. Code that only copies, measures or compares files must
 ///   therefore use `content`, or a `FileNode`'s `size`, `isFile` or `fingerprint`. A `DeferredFile`
 ///   is the only mutable object that copies of a world share. Replay stays deterministic because
 ///   every read returns the same result as the first.
@@ -68,7 +68,7 @@ package struct System: Sendable {
   package var outputSink = Sink.screen(.output)
   package var errorSink = Sink.screen(.error)
   /// The contents of the open captures, outermost first.
-  var buffers: [String] = []
+  var buffers: [Bytes] = []
   /// The output sink that each open capture replaced.
   var captured: [Sink] = []
   var pieces: Pieces
@@ -165,7 +165,7 @@ package struct System: Sendable {
   /// The traps of the program's own shell while it runs a command at another place.
   var outerTraps: StringMap?
   /// The standard input for the next line that is run on another machine or in another container.
-  package var standardInput = ""
+  package var standardInput: Bytes = []
   /// Set while the running command has only the beginning of an endless standard input.
   package var endlessInput: EndlessText?
   fileprivate(set) var checkpoint: (any ProgramState)?

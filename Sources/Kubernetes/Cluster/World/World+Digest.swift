@@ -1,17 +1,18 @@
+import Hashing
 import Resources
 import Store
 import Tree
 
 /// A hash of a world's store changes and files. Equal inputs give equal digests in every process.
 package struct WorldDigest: Hashable, Sendable {
-  private var low: UInt64 = 0xCBF2_9CE4_8422_2325
+  private var low: UInt64 = FNV.start64
   private var high: UInt64 = 0x9AE1_6A3B_2F90_404F
   /// The last store revision that the digest includes.
   private(set) var revision: Int64 = 0
 
   mutating func mix(_ text: String) {
+    low = FNV.hash64(text.utf8, start: low)
     for byte in text.utf8 {
-      low = (low ^ UInt64(byte)) &* 0x100_0000_01B3
       high = (high &+ UInt64(byte)) &* 0x9E37_79B9_7F4A_7C15
     }
     high ^= low >> 29

@@ -1,3 +1,4 @@
+import Hashing
 import Resources
 import Simulation
 import Tree
@@ -66,17 +67,16 @@ package enum TemplateHash {
   /// Kubernetes applies FNV-1a to Go's dump of the struct. This applies FNV-1a to the JSON, so the
   /// hash has the same format but a different value.
   package static func text(_ template: PodTemplate, collisions: Int32?) -> String {
-    var hash: UInt32 = 2_166_136_261
-    func mix(_ byte: UInt8) { hash = (hash ^ UInt32(byte)) &* 16_777_619 }
     // Transcripts refer to pods by name, so the hashed form must not change between releases. To
     // keep it fixed, hash with default requests filled in and without a fieldRef's `apiVersion`.
     var hashed = withoutHashLabel(template)
     hashed.spec.setDefaultRequests()
     let text = hashed.tree.json().replacing(
       #""fieldRef":{"apiVersion":"v1","#, with: #""fieldRef":{"#)
-    for byte in text.utf8 { mix(byte) }
+    var hash: UInt32 = FNV.hash32(text.utf8)
     if let collisions {
-      for shift in [0, 8, 16, 24] { mix(UInt8(truncatingIfNeeded: collisions >> Int32(shift))) }
+      let bytes: [UInt8] = [0, 8, 16, 24].map { UInt8(truncatingIfNeeded: collisions >> Int32($0)) }
+      hash = FNV.hash32(bytes, start: hash)
     }
     return safe(String(hash))
   }

@@ -82,11 +82,11 @@ package struct PodConfiguration: Sendable {
     return now
   }
 
-  /// The data of a ConfigMap or a Secret, as text.
+  /// The data of a ConfigMap or a Secret, as text that keeps any byte.
   static func texts(of record: any Record) -> StringMap {
     func decoded(_ map: StringMap) -> StringMap {
       StringMap(
-        map.map { ($0.key, String(decoding: Base64.decoded($0.value) ?? [], as: UTF8.self)) })
+        map.map { ($0.key, (Base64.decoded($0.value) ?? []).text) })
     }
     if let map = record as? Object<ConfigMap> { return map.data.merging(decoded(map.binaryData)) }
     if let secret = record as? Object<Secret> { return decoded(secret.data) }

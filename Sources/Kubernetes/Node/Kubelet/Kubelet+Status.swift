@@ -1,3 +1,4 @@
+import Hashing
 import Resources
 import Simulation
 import Tree
@@ -136,11 +137,7 @@ extension Kubelet {
   /// Returns a fake image digest, derived from the image's name so that it is the same on every
   /// node.
   static func digest(_ reference: String) -> String {
-    var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-    for byte in ImageName(reference).normalized.utf8 {
-      hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3
-    }
-    var random = Random(seed: hash)
+    var random = Random(seed: FNV.hash64(ImageName(reference).normalized.utf8))
     return (0..<4).map { _ in hexadecimal(random.next(), digits: 16) }.joined()
   }
 

@@ -94,7 +94,7 @@ extension ChartFunctions {
         let text: String = try content(path)
         try call.engine.spend(text.utf8.count * 10)
         fields[path.baseName] = .string(
-          call.name == "AsConfig" ? text : Base64.encoded(text.fileBytes))
+          call.name == "AsConfig" ? text : Base64.encoded(text.bytes))
       }
       return .string(Value.object(fields).yaml().withoutFinalNewline)
     }

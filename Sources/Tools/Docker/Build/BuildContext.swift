@@ -33,7 +33,7 @@ struct BuildContext {
   ) throws(Halt) {
     isUsed = !sources.isEmpty
     for path in [dockerfile, folder + "/"].compactMap({ $0 }) {
-      guard case .text(let text) = try system.find(path + ".dockerignore") else { continue }
+      guard let text = try system.find(path + ".dockerignore").text else { continue }
       ignored = IgnoreRules(file: text)
       ignoreSize = text.utf8.count
       ignoreFile = path + ".dockerignore"

@@ -1,3 +1,4 @@
+import Archives
 import Cluster
 import Files
 import Messages

@@ -32,7 +32,7 @@ struct BuildProgress {
     if !isQuiet, !showsRows(docker) {
       docker.system.printError("#0 building with \"default\" instance using docker driver\n")
     }
-    let length = dockerfile.source.fileBytes.count
+    let length = dockerfile.source.bytes.count
     step(
       "[internal] load build definition from \(file)",
       details: ["transferring dockerfile: \(length)B"], since: now, &docker)

@@ -4,6 +4,7 @@ import Flags
 import Messages
 import Resources
 import Simulation
+import Tree
 
 /// `docker build`: builds an image from a Dockerfile. `Builder` runs the instructions.
 struct BuildVerb: DockerVerb {
@@ -93,16 +94,16 @@ struct BuildVerb: DockerVerb {
     _ options: BuildOptions, _ docker: inout DockerClient
   ) throws(Halt) -> BuildContext? {
     guard options.folder == nil else { return nil }
-    let text: String = try Archives.decompressed(docker.input, &docker)
-    try docker.system.spend(bytes: text.utf8.count)
-    guard let archive = TarArchive(parsing: text), !archive.entries.isEmpty else { return nil }
+    let bytes: Bytes = try Archives.decompressed(docker.input, &docker)
+    try docker.system.spend(bytes: bytes.count)
+    guard let archive = TarArchive(parsing: bytes), !archive.entries.isEmpty else { return nil }
     return BuildContext(archive)
   }
 
   private func dockerfile(
     _ options: BuildOptions, in archive: BuildContext?, _ docker: inout DockerClient
   ) throws(Halt) -> Dockerfile {
-    var text = docker.input
+    var text = docker.input.text
     if let archive {
       let path: String = FilePath.absolute(options.file ?? "Dockerfile", in: "/")
       guard case .node(let file)? = archive.files[path], let found = file.text else {
@@ -115,7 +116,7 @@ struct BuildVerb: DockerVerb {
         // Docker falls back on the lowercase name.
         lookup = try docker.system.find((options.folder ?? "") + "/dockerfile")
       }
-      guard case .text(let found) = lookup else {
+      guard let found = lookup.text else {
         try check(context: options.folder ?? ".", &docker)
         docker.system.explain(
           Reason(

@@ -176,8 +176,7 @@ extension Builder {
     if case .deferred(let file) = item.node.content, !file.metadata.isArchive, !hasArchiveName {
       return item
     }
-    let text = item.node.text ?? ""
-    guard let plain = ArchiveFile.decompressed(text) else {
+    guard let plain = ArchiveFile.decompressed(item.node.bytes ?? []) else {
       guard hasArchiveName else { return item }
       throw unsupported(BuildLimitations.compression, shownAs: "ADD \(item.name)", step, &docker)
     }

@@ -137,7 +137,7 @@ struct ComposeCommand: DockerVerb {
   func load(_ flags: ParsedFlags, naming named: [String], _ docker: inout DockerClient) throws(Halt)
     -> ComposeRun
   {
-    let sources = try ComposeSources(global, input: docker.input, &docker.system)
+    let sources = try ComposeSources(global, input: docker.input.text, &docker.system)
     var loader = ComposeLoader(directory: sources.directory, variables: sources.variables)
     var tree: Value = ["services": [:]]
     if flags.bool("variables") {

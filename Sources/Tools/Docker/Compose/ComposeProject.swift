@@ -101,7 +101,7 @@ struct ComposeProject {
       let path = (file["path"] ?? file).scalarText
       let text: String
       switch try system.find(path) {
-      case .text(let content): text = content
+      case .bytes(let bytes): text = bytes.text
       case .folder:
         throw .failure("failed to read \(path): read \(path): is a directory")
       case .missing:

@@ -122,7 +122,8 @@ extension ComposeRun {
     for (name, piece) in lines.sorted(by: { $0.piece.at < $1.piece.at }) {
       let padding = String(repeating: " ", count: width - name.count)
       docker.system.write(
-        (flags.bool("no-log-prefix") ? "" : "\(name)\(padding)  | ") + logOptions.text(of: piece),
+        ((flags.bool("no-log-prefix") ? "" : "\(name)\(padding)  | ") + logOptions.text(of: piece))
+          .bytes,
         to: docker.system.outputSink)
     }
     return !lines.isEmpty

@@ -144,6 +144,6 @@ extension DockerClient {
   mutating func run(_ words: [String], input replacementInput: String? = nil) throws(Halt) -> Int32
   {
     let line = (host.isEmpty ? [] : ["--host", host]) + words
-    return try Docker().run(line, input: replacementInput ?? input, &system)
+    return try Docker().run(line, input: replacementInput?.bytes ?? input, &system)
   }
 }

@@ -1,4 +1,5 @@
 import Cluster
+import Tree
 
 /// The standalone `docker-compose` program, which is the same as `docker compose`.
 package struct DockerCompose: Command {
@@ -8,7 +9,7 @@ package struct DockerCompose: Command {
   package init() {}
 
   package func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Docker().run(["compose"] + arguments, input: input, &system)
   }

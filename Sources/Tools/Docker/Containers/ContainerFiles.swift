@@ -62,7 +62,7 @@ struct DockerCopyVerb: DockerVerb {
       let named = entries.map {
         TarArchive.Entry($0.path.isEmpty ? top : top + "/" + $0.path, $0.node)
       }
-      docker.system.print(TarArchive(named).text, terminator: "")
+      docker.system.write(TarArchive(named).bytes)
       return 0
     }
     let isStream = path == "-" && source.container == nil

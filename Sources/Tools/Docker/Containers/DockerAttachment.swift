@@ -34,7 +34,7 @@ struct DockerAttachment {
       return try follow(place, &docker)
     }
     let readsKeyboard = isInteractive && docker.system.context.isInteractive && docker.input.isEmpty
-    var pipedInput = ClientInput(isInteractive ? docker.input : "")
+    var pipedInput = ClientInput(isInteractive ? docker.input : [])
     // The count of output pieces shown so far. A command that waits resumes by running again from
     // its start, so the loop saves its state to skip the iterations that have finished.
     var seen = isPiped ? program.printed : 0
@@ -48,7 +48,7 @@ struct DockerAttachment {
       for piece in update.pieces where attachedAt.map({ piece.at > $0 }) ?? true {
         let isOutput = piece.stream == .output || hasTerminal
         docker.system.write(
-          piece.text, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
+          piece.text.bytes, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
       }
       seen = update.seen
       // Without a recorded exit status, report an interruption (128 + SIGINT).
@@ -77,7 +77,7 @@ struct DockerAttachment {
       for line in docker.system.log(at: place, after: &seen) {
         let isOutput = line.stream == .output || hasTerminal
         docker.system.write(
-          line.text, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
+          line.text.bytes, to: isOutput ? docker.system.outputSink : docker.system.errorSink)
       }
     }
     try show(&docker)

@@ -11,7 +11,7 @@ enum EnvFile {
   ) throws(Halt) -> (text: String, entries: [DockerSources.Assignment]) {
     let text: String
     switch try docker.system.find(path) {
-    case .text(let content): text = content
+    case .bytes(let bytes): text = bytes.text
     case .folder:
       throw docker.usageError("invalid env file (\(path)): read \(path): is a directory")
     case .missing:
@@ -25,7 +25,7 @@ enum EnvFile {
       }
       guard raw.utf8.count < 65_536 else { throw invalid("bufio.Scanner: token too long") }
       guard raw.isValidUTF8 else {
-        let bytes = raw.fileBytes.map { String($0) }.joined(separator: " ")
+        let bytes = raw.bytes.map { String($0) }.joined(separator: " ")
         throw invalid("invalid utf8 bytes at line \(index + 1): [\(bytes)]")
       }
       let line = (index == 0 ? raw.withoutByteOrderMark : raw).unicodeScalars

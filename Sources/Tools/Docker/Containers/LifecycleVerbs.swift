@@ -152,7 +152,7 @@ extension DockerClient {
       answer = try system.readLine(prompt: question) ?? ""
     } else {
       system.print(question)
-      answer = input
+      answer = input.text
     }
     return answer.lowercased().hasPrefix("y")
   }

@@ -53,7 +53,8 @@ struct DockerLogsVerb: DockerVerb {
   ) {
     let isOutput = line.stream == .output || container.createOptions.hasTerminal
     docker.system.write(
-      logOptions.text(of: line), to: isOutput ? docker.system.outputSink : docker.system.errorSink)
+      logOptions.text(of: line).bytes,
+      to: isOutput ? docker.system.outputSink : docker.system.errorSink)
   }
 }
 

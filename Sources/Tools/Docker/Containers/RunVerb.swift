@@ -89,7 +89,7 @@ struct CreateVerb: DockerVerb {
       throw docker.usageError(problem)
     }
     let idFile = flags.string("cidfile")
-    if !idFile.isEmpty, case .text = try docker.system.find(idFile) {
+    if !idFile.isEmpty, case .bytes = try docker.system.find(idFile) {
       throw docker.usageError(
         "container ID file found, make sure the other container isn't running or delete \(idFile)")
     }

@@ -73,7 +73,7 @@ struct DockerExecVerb: DockerVerb {
       line = "cd \(shellQuoted(folder)) && " + line
     }
     guard flags.bool("detach") else {
-      docker.system.standardInput = flags.bool("interactive") ? docker.input : ""
+      docker.system.standardInput = flags.bool("interactive") ? docker.input : []
       return try docker.system.run(line, in: context)
     }
     let silencedLine = line + " > /dev/null 2>&1"

@@ -17,14 +17,14 @@ struct DockerClient {
   /// for the local engine.
   let host: String
   /// The command's standard input.
-  let input: String
+  let input: Bytes
   let verb: any DockerVerb
   /// The Compose steps that have finished but are not printed yet.
   var progress = ComposeProgress()
   /// When the command started.
   let began: Instant
 
-  init(_ system: System, host: String, input: String, verb: any DockerVerb) {
+  init(_ system: System, host: String, input: Bytes, verb: any DockerVerb) {
     sharedSystem = Shared(wrappedValue: system)
     self.host = host.isEmpty ? system.session.environment["DOCKER_HOST"] ?? "" : host
     self.input = input

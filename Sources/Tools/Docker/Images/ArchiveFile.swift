@@ -1,3 +1,4 @@
+import Archives
 import Files
 import Tree
 
@@ -9,9 +10,8 @@ enum ArchiveFile {
   ]
 
   /// Returns uncompressed input unchanged, and nil if the compression is not simulated.
-  static func decompressed(_ text: String) -> String? {
-    if let plain = GzipFile.unpacked(text) { return plain }
-    let start = String(text.unicodeScalars.prefix(4)).fileBytes
-    return GzipFile.isReal(text) || otherFormats.contains(where: start.starts) ? nil : text
+  static func decompressed(_ bytes: Bytes) -> Bytes? {
+    if GzipFile.matches(bytes) { return try? GzipFile.unpacked(bytes) }
+    return otherFormats.contains(where: bytes.starts) ? nil : bytes
   }
 }

@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Tree
 
 /// `docker save`: writes images to an archive for `docker load`.
 struct SaveVerb: DockerVerb {
@@ -11,8 +12,8 @@ struct SaveVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     try Archives.check(flags, "save", docker)
-    if case .text(let text) = try docker.ask(.save(flags.positional)) {
-      try Archives.write(text, flags, &docker)
+    if case .archive(let bytes) = try docker.ask(.save(flags.positional)) {
+      try Archives.write(bytes, flags, &docker)
     }
     return 0
   }
@@ -28,17 +29,17 @@ struct LoadVerb: DockerVerb {
   let ineffectiveFlags: [String] = ["quiet"]
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
-    var text = docker.input
-    if flags.isSet("input") { text = try Archives.read(flags.string("input"), &docker) }
-    guard !text.isEmpty else {
+    var bytes = docker.input
+    if flags.isSet("input") { bytes = try Archives.read(flags.string("input"), &docker) }
+    guard !bytes.isEmpty else {
       throw .failure("requested load from stdin, but stdin is empty")
     }
-    text = try Archives.decompressed(text, &docker)
-    if DockerImage.isForeignArchive(text) {
+    bytes = try Archives.decompressed(bytes, &docker)
+    if DockerImage.isForeignArchive(bytes) {
       docker.system.report(BuildLimitations.features["docker load of a real engine's archive"])
       return 1
     }
-    if case .names(let lines) = try docker.ask(.load(text)) {
+    if case .names(let lines) = try docker.ask(.load(bytes)) {
       for line in lines { docker.system.print(line) }
     }
     return 0
@@ -55,8 +56,8 @@ struct ExportVerb: DockerVerb {
 
   func run(_ flags: ParsedFlags, _ docker: inout DockerClient) throws(Halt) -> Int32 {
     try Archives.check(flags, "export", docker)
-    if case .text(let text) = try docker.ask(.export(flags.positional[0])) {
-      try Archives.write(text, flags, &docker)
+    if case .archive(let bytes) = try docker.ask(.export(flags.positional[0])) {
+      try Archives.write(bytes, flags, &docker)
     }
     return 0
   }
@@ -78,14 +79,14 @@ struct ImportVerb: DockerVerb {
       return 1
     }
     let packed = file == "-" ? docker.input : try Archives.read(file, &docker)
-    let text = try Archives.decompressed(packed, &docker)
+    let bytes = try Archives.decompressed(packed, &docker)
     var commit = DockerCommit()
     commit.comment = flags.string("message")
     commit.tag = flags.positional.dropFirst().first ?? ""
     try ReferenceGrammar.check(commit.tag)
     commit.configuration = try ChangeFlag.apply(
       flags.list("change"), to: DockerImageConfiguration())
-    if case .image(let image) = try docker.ask(.importFiles(text, commit)) {
+    if case .image(let image) = try docker.ask(.importFiles(bytes, commit)) {
       docker.system.print(image.id)
     }
     return 0
@@ -106,25 +107,25 @@ enum Archives {
   }
 
   static func write(
-    _ text: String, _ flags: ParsedFlags, _ docker: inout DockerClient
+    _ bytes: Bytes, _ flags: ParsedFlags, _ docker: inout DockerClient
   ) throws(Halt) {
-    guard flags.isSet("output") else { return docker.system.print(text, terminator: "") }
+    guard flags.isSet("output") else { return docker.system.write(bytes) }
     let path = flags.string("output")
-    if let problem = docker.system.writeFile(path, text) {
+    if let problem = docker.system.writeFile(path, bytes) {
       throw .failure("failed to save image: open \(path): \(problem.text.lowercased())")
     }
   }
 
-  static func decompressed(_ text: String, _ docker: inout DockerClient) throws(Halt) -> String {
-    if let plain = ArchiveFile.decompressed(text) { return plain }
+  static func decompressed(_ bytes: Bytes, _ docker: inout DockerClient) throws(Halt) -> Bytes {
+    if let plain = ArchiveFile.decompressed(bytes) { return plain }
     docker.system.report(BuildLimitations.features[BuildLimitations.compression])
     throw .exit(1, "")
   }
 
-  static func read(_ path: String, _ docker: inout DockerClient) throws(Halt) -> String {
-    guard case .text(let text) = try docker.system.find(path) else {
+  static func read(_ path: String, _ docker: inout DockerClient) throws(Halt) -> Bytes {
+    guard let bytes = try docker.system.find(path).bytes else {
       throw .failure("open \(path): no such file or directory")
     }
-    return text
+    return bytes
   }
 }

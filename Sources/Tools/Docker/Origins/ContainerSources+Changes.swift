@@ -18,7 +18,7 @@ extension ContainerSources {
     // parsed without reading all of it, so accept a deferred file only if it was deferred before.
     let disk: [String: FileNode.Content] = disk.filter {
       switch ($0.value, sources.files[$0.key]) {
-      case (.text, _), (.deferred, .deferred?): true
+      case (.bytes, _), (.deferred, .deferred?): true
       default: false
       }
     }
@@ -104,7 +104,7 @@ extension ContainerSources {
   /// Loads the container's source files again, with the same code and flags that created it.
   private func reread(_ system: System) throws(Halt) -> DockerSources {
     var command = ComposeCommand("up", "", needsFile: true)
-    var docker = DockerClient(system, host: "", input: "", verb: command)
+    var docker = DockerClient(system, host: "", input: [], verb: command)
     guard let service = container.composeService else {
       var current: DockerSources = sources
       current.assignments = []

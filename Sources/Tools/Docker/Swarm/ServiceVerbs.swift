@@ -277,7 +277,7 @@ struct ServiceLogsVerb: DockerVerb {
       let log = docker.system.log(at: .container(node: host, pod: "", name: task.container))
       for line in logOptions.selectLines(log) {
         docker.system.write(
-          (flags.bool("raw") ? "" : title + "    | ") + logOptions.text(of: line),
+          ((flags.bool("raw") ? "" : title + "    | ") + logOptions.text(of: line)).bytes,
           to: line.stream == .output ? docker.system.outputSink : docker.system.errorSink)
       }
     }

@@ -96,7 +96,7 @@ struct StackDeployVerb: DockerVerb {
   ) throws(Halt) -> ComposeProject {
     var files: [ComposeLoader.File] = []
     for path in paths {
-      guard case .text(let text) = path == "-" ? .text(docker.input) : try docker.system.find(path)
+      guard let text = path == "-" ? docker.input.text : try docker.system.find(path).text
       else { throw .failure("open \(path): no such file or directory") }
       files.append(try .init(path: docker.system.absolute(path), text: text, &docker.system))
     }

@@ -1,3 +1,4 @@
+import Archives
 import Charts
 import Files
 import Tree
@@ -6,11 +7,12 @@ import Tree
 enum ChartArchive {
   /// The files without the top folder. `file.path` is for error messages.
   static func unpack(_ file: ChartFile) throws(ChartFailure) -> [ChartFile] {
-    // The simulated `tar -z` does not compress.
-    guard let archive = TarArchive(parsing: GzipFile.unpacked(file.content) ?? file.content),
+    // In a transcript of release 0.10.0, a file from `tar -z` is not compressed.
+    let bytes: Bytes = file.content.bytes
+    guard let archive = TarArchive(parsing: (try? GzipFile.unpacked(bytes)) ?? bytes),
       !archive.entries.isEmpty
     else {
-      if GzipFile.isReal(file.content) {
+      if GzipFile.matches(bytes) {
         throw .notSimulated(
           "a chart archive that is damaged or expands to more than \(GzipFile.limit.count >> 20) MiB"
         )
@@ -44,7 +46,8 @@ enum ChartArchive {
       TarArchive.Entry($0.path, FileNode(.text($0.content), changed: time))
     }
     return ChartFile(
-      path: "\(chart.name)-\(chart.version).tgz", content: GzipFile.mark + TarArchive(entries).text)
+      path: "\(chart.name)-\(chart.version).tgz",
+      content: GzipWriter.compressed(TarArchive(entries).bytes).text)
   }
 
   /// The files in Helm's order, below the top folder. Chart.yaml loses its comments.

@@ -81,7 +81,7 @@ enum ChartFolder {
       try system.prefetch(files.compactMap(\.unread))
       var all: [ChartFile] = files.filter { $0.unread == nil }
       for file in files {
-        guard let source = file.unread, case .text(let text) = try system.find(source) else {
+        guard let source = file.unread, let text = try system.find(source).text else {
           continue
         }
         all.append(ChartFile(path: file.path, content: text))
@@ -124,7 +124,7 @@ enum ChartFolder {
       try system.prefetch(paths)
       return try paths.map { path throws(Halt) in
         switch try system.find(path) {
-        case .text(let text): return text
+        case .bytes(let bytes): return bytes.text
         case .folder: return ""
         case .missing(let reason): throw .helm("error reading \(path): \(reason.lowercased())")
         }

@@ -7,7 +7,7 @@ extension ChartSource {
   /// `lint` and `dependency` skip this.
   static func detect(in folder: String, _ system: inout System) throws(Halt) {
     let path: String = system.absolute(folder + "/Chart.yaml")
-    guard case .text(let text) = try system.find(folder + "/Chart.yaml") else {
+    guard let text = try system.find(folder + "/Chart.yaml").text else {
       system.explain(
         Reason(
           .command, .missing(.file(path)),

@@ -53,7 +53,8 @@ enum ChartSource {
         throw .helm("Chart.yaml file is missing")
       }
       return (try ChartFolder.read(path, &system), true)
-    case .text(let text):
+    case .bytes(let bytes):
+      let text: String = bytes.text
       let file = ChartFile(path: system.absolute(path), content: text)
       do throws(ChartFailure) { return (try ChartArchive.unpack(file), false) } catch {
         throw error.halt(&system)

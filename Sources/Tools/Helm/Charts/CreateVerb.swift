@@ -25,7 +25,7 @@ struct CreateVerb: HelmVerb {
       throw .helm("stat \(parent): no such file or directory")
     }
     let found: FileLookup = try system.find(folder)
-    if case .text = found { throw .helm("file \(folder) already exists and is not a directory") }
+    if case .bytes = found { throw .helm("file \(folder) already exists and is not a directory") }
     let files: [ChartFile] = ChartFolder.embedded("scaffold").map {
       let parts: [Substring] = $0.content.split(
         separator: "CHARTNAME", omittingEmptySubsequences: false)

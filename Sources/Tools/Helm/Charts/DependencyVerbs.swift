@@ -57,7 +57,7 @@ struct DependencyFetchVerb: HelmVerb {
   func fetch(into folder: String, _ flags: ParsedFlags, _ system: inout System) throws(Halt) {
     switch try system.find(folder) {
     case .folder: break
-    case .text: throw .helm("only unpacked charts can be updated")
+    case .bytes: throw .helm("only unpacked charts can be updated")
     case .missing:
       throw .helm("could not find \(folder): stat \(folder): no such file or directory")
     }

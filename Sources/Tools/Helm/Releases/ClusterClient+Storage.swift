@@ -1,3 +1,4 @@
+import Archives
 import Cluster
 import Files
 import Kubectl
@@ -45,8 +46,9 @@ extension ClusterClient {
     guard let outer = Base64.decoded(secret.string(at: "data", "release")),
       let bytes = Base64.decoded(String(decoding: outer, as: UTF8.self))
     else { return nil }
-    let text = String(fileBytes: bytes)
-    guard let tree = try? Value(json: GzipFile.unpacked(text) ?? text) else { return nil }
+    guard let tree = try? Value(json: ((try? GzipFile.unpacked(bytes)) ?? bytes).text) else {
+      return nil
+    }
     var release = HelmRelease(tree)
     release.labels = secret["metadata"]?["labels"]?.object ?? Fields()
     return release

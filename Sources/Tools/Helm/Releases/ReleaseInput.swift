@@ -151,7 +151,7 @@ struct ReleaseInput: Sendable {
     func encoded(_ files: [ChartFile]) -> Value {
       .array(
         files.map {
-          ["name": .string($0.path), "data": .string(Base64.encoded($0.content.fileBytes))]
+          ["name": .string($0.path), "data": .string(Base64.encoded($0.content.bytes))]
         })
     }
     var defaults: Fields = chart.values

@@ -26,7 +26,7 @@ package struct Gcloud: Command {
   package init() {}
 
   package func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let line = GcloudArguments(arguments, input: input)
     if arguments.isEmpty || arguments[0] == "help" || arguments.contains("--help")

@@ -9,8 +9,8 @@ struct GcloudArguments {
   let input: String
   private let parsed: LongOptions
 
-  init(_ arguments: [String], input: String) {
-    self.input = input
+  init(_ arguments: [String], input: Bytes) {
+    self.input = input.text
     let short: [String: String] = ["-z": "zone", "-q": "quiet", "-m": "machine-type"]
     parsed = LongOptions(arguments[...], short: short, dashIsOperand: false) { name, rest in
       let isSwitch: Bool =

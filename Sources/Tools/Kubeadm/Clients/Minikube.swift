@@ -26,7 +26,7 @@ package struct Minikube: Command, DocumentedClient {
   }
 
   package func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if arguments.isEmpty || arguments.contains(where: ["help", "--help", "-h"].contains) {
       let words: [String] = arguments.filter { $0 != "help" && !$0.hasPrefix("-") }
@@ -185,14 +185,14 @@ package struct Minikube: Command, DocumentedClient {
   /// Runs a command on the node or, without one, runs standard input as a script. The console
   /// handles the interactive shell.
   private func ssh(
-    _ node: String, _ flags: ParsedFlags, input: String, _ system: inout System
+    _ node: String, _ flags: ParsedFlags, input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     try Self.requireRunning(node, &system)
     let command: String = flags.positional.dropFirst().joined(separator: " ")
     var context: ProcessContext = system.context
     context.place = .host(node)
     if !command.isEmpty { system.standardInput = input }
-    let status: Int32 = try system.run(command.isEmpty ? input : command, in: context)
+    let status: Int32 = try system.run(command.isEmpty ? input.text : command, in: context)
     if status != 0 { throw .exit(1, "ssh: Process exited with status \(status)") }
     return 0
   }

@@ -1,3 +1,4 @@
+import Archives
 import Cluster
 import Files
 import Flags
@@ -8,7 +9,7 @@ import Tree
 struct MinikubeImages {
   let node: WorldSetup.NodeSetup
   let flags: ParsedFlags
-  let input: String
+  let input: Bytes
 
   private var engine: String { "tcp://\(node.address):2376" }
 
@@ -68,11 +69,11 @@ struct MinikubeImages {
     if name == "-" {
       request = .load(input)
     } else if [".", "/"].contains(name.prefix(1)) || name.contains(".tar") {
-      guard case .text(let text) = try system.find(name) else {
+      guard let bytes = try system.find(name).bytes else {
         throw Minikube.failure(
           80, "GUEST_IMAGE_LOAD", "Failed to load image: stat \(name): no such file or directory")
       }
-      request = .load(try system.gunzip(text) ?? text)
+      request = .load(GzipFile.matches(bytes) ? try system.gunzip(bytes, named: name) : bytes)
     } else if case .image(let image) = try system.ask(
       docker: .image(FamiliarName.text(name)), on: "")
     {

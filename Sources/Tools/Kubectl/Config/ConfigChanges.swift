@@ -115,11 +115,11 @@ struct ConfigEntryVerb: Verb {
       entry[field] = nil
       entry[field + "-data"] = nil
       if flags.bool("embed-certs") {
-        guard case .text(let content) = try kubectl.system.find(text) else {
+        guard let content = try kubectl.system.find(text).text else {
           throw kubectl.fail(
             "could not stat \(flag) file \(text): stat \(text): no such file or directory")
         }
-        entry[field + "-data"] = .string(Base64.encoded(content.utf8))
+        entry[field + "-data"] = .string(Base64.encoded(content.bytes))
       } else {
         entry[field] = .string(kubectl.system.absolute(text))
       }

@@ -30,11 +30,11 @@ extension Configuration {
     for (noun, field) in Self.fileFields {
       for name in tree.items(noun + "s").map({ $0.text("name") }) {
         guard var entry = entry(noun, name), let path = entry[field]?.string else { continue }
-        guard case .text(let text) = try system.find(path) else {
+        guard let text = try system.find(path).text else {
           throw .failure("error: open \(path): no such file or directory")
         }
         entry[field] = nil
-        entry[field + "-data"] = .string(Base64.encoded(text.fileBytes))
+        entry[field + "-data"] = .string(Base64.encoded(text.bytes))
         set(noun, name, entry)
       }
     }

@@ -95,7 +95,7 @@ struct Attachment {
       stdin && spec?["stdin"]?.bool == true && kubectl.system.context.isInteractive
       && kubectl.input.isEmpty
     let closesInput: Bool = stdin && spec?["stdinOnce"]?.bool == true
-    var pipedInput = ClientInput(stdin ? kubectl.input : "")
+    var pipedInput = ClientInput(stdin ? kubectl.input : [])
     var seen = printed
     // kubectl runs again from its start whenever it resumes. Saving the loop's state lets such a
     // run skip to the last iteration.
@@ -109,7 +109,7 @@ struct Attachment {
         to: pid, seen: seen, forInput: readsTerminal || !pipedInput.isEmpty || closesInput)
       for piece in update.pieces {
         kubectl.system.write(
-          piece.text,
+          piece.text.bytes,
           to: piece.stream == .output ? kubectl.system.outputSink : kubectl.system.errorSink)
       }
       seen = update.seen

@@ -71,7 +71,7 @@ struct ExecVerb: Verb {
       throw kubectl.fail(message)
     }
     let line = command.map(shellQuoted).joined(separator: " ")
-    kubectl.system.standardInput = flags.bool("stdin") ? kubectl.input : ""
+    kubectl.system.standardInput = flags.bool("stdin") ? kubectl.input : []
     let status = try kubectl.system.run(line, in: context)
     if status != 0 { kubectl.warn(Self.exitMessage(status)) }
     return status

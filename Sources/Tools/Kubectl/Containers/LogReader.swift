@@ -179,8 +179,8 @@ struct LogReader {
       text += String(moment.microText.dropLast()) + "000Z "
     }
     text += line.text
-    let bytes = Array((text + terminator).utf8.prefix(remainingBytes))
+    let bytes = (text + terminator).bytes.prefix(remainingBytes)
     remainingBytes -= bytes.count
-    kubectl.write(String(decoding: bytes, as: UTF8.self))
+    kubectl.write(bytes.text)
   }
 }

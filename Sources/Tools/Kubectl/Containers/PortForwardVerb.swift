@@ -173,7 +173,7 @@ struct PortForwardVerb: Verb {
     // The tool takes the user ID, the pod, and `ADDRESS:LOCAL:REMOTE` for each listener.
     let status = try kubectl.system.runTool(
       [PortForwarding.tool.name, kubectl.system.context.place == .workstation ? "1000" : "0", name]
-        + listeners, input: "")
+        + listeners, input: [])
     guard let status, let (index, isPodGone) = PortForwarding.failure(of: status),
       forwarded.indices.contains(index)
     else { return status ?? 1 }

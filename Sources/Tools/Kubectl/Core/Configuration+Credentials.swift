@@ -28,7 +28,7 @@ extension Configuration {
     }
     guard let user, !user.isNull else { return try promptForCredentials(&system) }
     if let token = user["token"]?.string, !token.isEmpty { return .token(token) }
-    if let path = user["tokenFile"]?.string, case .text(let text) = try system.find(path) {
+    if let path = user["tokenFile"]?.string, let text = try system.find(path).text {
       return .token(text.split(whereSeparator: \.isWhitespace).first.map(String.init) ?? "")
     }
     guard user["client-certificate-data"] != nil || user["client-certificate"] != nil else {
@@ -58,7 +58,7 @@ extension Configuration {
       if let data = user[field + "-data"]?.string {
         texts.append(String(decoding: Base64.decoded(data) ?? [], as: UTF8.self))
       } else if let path = user[field]?.string {
-        if case .text(let text) = try system.find(path) {
+        if let text = try system.find(path).text {
           texts.append(text)
         } else {
           problems.append(

@@ -53,7 +53,8 @@ struct Configuration {
     var trees: [Value] = []
     for file in files(flags, system) {
       switch try find(file, &system) {
-      case .text(let text):
+      case .bytes(let bytes):
+        let text: String = bytes.text
         // Most worlds use a standard kubeconfig, which is already parsed.
         if let usual = Kubeconfig.usual.first(where: { $0.text == text }) {
           trees.append(usual.kubeconfig.tree)

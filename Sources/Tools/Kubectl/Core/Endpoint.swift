@@ -49,7 +49,7 @@ struct Endpoint: Sendable {
     if data == Kubeconfig.authorityData { return .cluster }
     var text = String(decoding: Base64.decoded(data) ?? [], as: UTF8.self)
     if data.isEmpty {
-      guard case .text(let found) = try system.find(path) else {
+      guard let found = try system.find(path).text else {
         throw .failure(
           "error: unable to read certificate-authority \(path) for \(configuration.clusterName) due to open \(path): no such file or directory"
         )

@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Tree
 
 extension KubectlSession {
   /// Creates a session from the kubeconfig and its credentials. `kubectl config` needs no server,
@@ -7,7 +8,7 @@ extension KubectlSession {
   ///
   /// The session works on a copy of `system`, which the caller must copy back even after an error.
   package static func open(
-    _ system: inout System, _ flags: ParsedFlags, input: String, verb: any Verb
+    _ system: inout System, _ flags: ParsedFlags, input: Bytes, verb: any Verb
   ) throws(Halt) -> KubectlSession {
     let isLocal: Bool = verb.path[0] == "config"
     let configuration: Configuration =

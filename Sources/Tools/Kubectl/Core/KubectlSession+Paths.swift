@@ -18,7 +18,7 @@ extension KubectlSession {
     var problems: [Problem] = []
     for path in flags.list("filename") {
       if path == "-" {
-        texts.append(("STDIN", input))
+        texts.append(("STDIN", input.text))
       } else if path.hasPrefix("http://") || path.hasPrefix("https://") {
         if let error = try system.goDialError(for: path) {
           fatalErrors.append(.message("Get \(goQuoted(path)): \(error)"))
@@ -48,7 +48,7 @@ extension KubectlSession {
         }
       } else {
         switch try system.find(path) {
-        case .text(let text): texts.append((path, text))
+        case .bytes(let bytes): texts.append((path, bytes.text))
         case .missing(let reason) where reason.isMissing:
           system.explain(
             .missingFile(path, in: system.session.folder, namedBy: .flag("--filename")))
@@ -85,7 +85,7 @@ extension KubectlSession {
         continue
       }
       switch try system.find(path) {
-      case .text(let text): texts.append((path, text))
+      case .bytes(let bytes): texts.append((path, bytes.text))
       case .missing(let reason): problems.append(.message("open \(path): \(reason)"))
       case .folder: continue
       }

@@ -30,7 +30,7 @@ package struct KubectlSession: Sendable {
   /// kubectl's own release.
   package let release: Release
   /// Standard input.
-  package let input: String
+  package let input: Bytes
   /// The running verb.
   package let verb: any Verb
   /// The field manager for writes: `--field-manager`, or a default such as `kubectl-create`.
@@ -55,7 +55,7 @@ package struct KubectlSession: Sendable {
 
   init(
     _ system: System, _ configuration: Configuration, _ endpoint: Endpoint?,
-    _ credentials: Credentials?, _ flags: ParsedFlags, input: String, verb: any Verb
+    _ credentials: Credentials?, _ flags: ParsedFlags, input: Bytes, verb: any Verb
   ) throws(Halt) {
     self.credentials = credentials
     var system: System = system

@@ -11,7 +11,7 @@ enum Plugins {
   /// Runs the plugin whose name matches the most leading arguments. Returns its exit code, or nil
   /// if no plugin matches. Plugins cannot replace a built-in command, and can extend only `create`.
   static func run(
-    _ line: [String], _ found: CommandTree<any Verb>.Match, input: String, _ system: inout System
+    _ line: [String], _ found: CommandTree<any Verb>.Match, input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32? {
     guard let word = found.firstArgument, word != "help",
       found.path.isEmpty || found.path == ["create"] && found.arguments.first == word

@@ -51,7 +51,7 @@ struct SecretDescriber: KindDescriber {
     page.line("====")
     for (key, value) in tree.members("data") {
       if key == "token", tree.text("type") == "kubernetes.io/service-account-token" {
-        page.field(key, String(decoding: Base64.decoded(value.goPrinted) ?? [], as: UTF8.self))
+        page.field(key, (Base64.decoded(value.goPrinted) ?? []).text)
       } else {
         page.field(key, "\(Base64Size.bytes(value.goPrinted)) bytes")
       }

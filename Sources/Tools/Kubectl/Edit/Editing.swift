@@ -1,5 +1,6 @@
 import Cluster
 import Flags
+import Hashing
 import Manifest
 import Tree
 
@@ -121,10 +122,7 @@ struct Editing {
   /// Returns a name in the style of Go's `os.CreateTemp`. The number is an FNV-1a hash of the time
   /// and the text, so that it is deterministic.
   private func fileName(for text: String, _ kubectl: inout KubectlSession) -> String {
-    var number: UInt32 = 2_166_136_261
-    for byte in "\(kubectl.system.now().microseconds) \(text)".utf8 {
-      number = (number ^ UInt32(byte)) &* 16_777_619
-    }
+    let number: UInt32 = FNV.hash32("\(kubectl.system.now().microseconds) \(text)".utf8)
     return "kubectl-edit-\(number).\(isJSON ? "json" : "yaml")"
   }
 

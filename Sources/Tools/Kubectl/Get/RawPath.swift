@@ -54,7 +54,7 @@ struct RawPath {
       let release: Release = kubectl.system.serverRelease()
       return kubectl.write(APIDocument.text(response, types, release: release))
     }
-    let text = String(decoding: page.body, as: UTF8.self)
+    let text = page.body.text
     if page.status < 400 { return kubectl.write(text) }
     if page.status == 404 { throw kubectl.fail(Self.missing) }
     var reader = JSONReader(page.body)

@@ -63,7 +63,7 @@ struct Kustomization {
     var path: String = ""
     for name in Self.names where text == nil {
       path = self.folder + "/" + name
-      if case .text(let found) = try kubectl.system.find(path) { text = found }
+      if let found = try kubectl.system.find(path).text { text = found }
     }
     guard let text else {
       kubectl.system.explain(.missingFile(Self.names[0], in: root, namedBy: .flag("--kustomize")))
@@ -202,7 +202,8 @@ struct Kustomization {
     let errorPrefix =
       "accumulating resources: accumulation err='accumulating resources from '\(entry)': "
     switch try kubectl.system.find(path) {
-    case .text(let text):
+    case .bytes(let bytes):
+      let text: String = bytes.text
       // kustomize also tries a failed file as a folder, and appends that error.
       let noFolder = "': must build at directory: '\(absolutePath)': file is not directory"
       if let problem = loader.restriction(on: absolutePath, kubectl.system) {

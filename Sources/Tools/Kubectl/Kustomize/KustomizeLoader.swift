@@ -11,7 +11,7 @@ struct KustomizeLoader {
   /// Reads a file relative to the folder. `context` is the prefix for an error message.
   func text(of file: String, context: String, _ system: inout System) throws(Halt) -> String {
     let absolutePath = system.absolute(folder + "/" + file)
-    guard case .text(let text) = try system.find(folder + "/" + file) else {
+    guard let text = try system.find(folder + "/" + file).text else {
       throw .failure(
         "\(context)evalsymlink failure on '\(absolutePath)' : lstat \(absolutePath): no such file or directory"
       )

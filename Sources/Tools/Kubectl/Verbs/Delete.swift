@@ -96,7 +96,7 @@ struct Delete: Verb {
     // On a terminal, the question is shown as the line editor's prompt.
     let usesPrompt = kubectl.input.isEmpty && kubectl.system.context.isTerminal
     if !usesPrompt { kubectl.write(question) }
-    var answer = kubectl.input
+    var answer = kubectl.input.text
     if answer.isEmpty {
       answer = try kubectl.system.readLine(prompt: usesPrompt ? question : "") ?? ""
     }

@@ -10,7 +10,7 @@ struct EnvironmentFile {
   init(_ text: String) {
     for (number, line) in text.withoutByteOrderMark.scannedLines.enumerated() {
       guard line.isValidUTF8 else {
-        let bytes = line.fileBytes.map { String($0) }.joined(separator: " ")
+        let bytes = line.bytes.map { String($0) }.joined(separator: " ")
         invalidLine = (number, line.replacingInvalidBytes, "[\(bytes)]")
         return
       }

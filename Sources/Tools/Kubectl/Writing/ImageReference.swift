@@ -1,3 +1,4 @@
+import Hashing
 import Tree
 
 /// Parses image references like github.com/distribution/reference.
@@ -20,8 +21,7 @@ enum ImageReference {
   /// Returns five characters from an FNV-1a hash of the image. Real kubectl picks them at random.
   private static func suffix(of image: String) -> String {
     let letters = Array("bcdfghjklmnpqrstvwxz2456789")
-    var hash: UInt64 = 0xcbf2_9ce4_8422_2325
-    for byte in image.utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3 }
+    var hash: UInt64 = FNV.hash64(image.utf8)
     var text = ""
     for _ in 0..<5 {
       text.append(letters[Int(hash % UInt64(letters.count))])

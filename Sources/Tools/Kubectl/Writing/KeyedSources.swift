@@ -80,7 +80,7 @@ struct KeyedSources {
         try system.find(path)
       }
       switch found {
-      case .text(let text): try add(name, text, kubectl)
+      case .bytes(let bytes): try add(name, bytes.text, kubectl)
       case .missing(let reason): throw kubectl.fail("open \(path): \(reason.lowercased())")
       case .folder: continue
       }
@@ -88,7 +88,7 @@ struct KeyedSources {
   }
 
   private func text(of file: String, _ kubectl: inout KubectlSession) throws(Halt) -> String {
-    if file == "/dev/stdin" { return kubectl.input }
+    if file == "/dev/stdin" { return kubectl.input.text }
     do throws(Halt) { return try kubectl.system.readFile(file) } catch {
       guard case .exit = error else { throw error }
       throw kubectl.fail("error reading \(file): no such file or directory")

@@ -50,7 +50,7 @@ extension ShellInterpreter {
       }
       text = first
     } else if let file = rest.popFirst() {
-      guard case .text(let found) = try system.find(file) else {
+      guard let found = try system.find(file).text else {
         let dialect = system.dialect
         system.session = parentSession
         switch dialect {
@@ -63,7 +63,7 @@ extension ShellInterpreter {
       text = found
       rest.insert(file, at: rest.startIndex)
     } else {
-      text = try input.all(&system)
+      text = try input.all(&system).text
       isInteractiveShell = input.isTyped && system.context.isInteractive
       if !isInteractiveShell { input = Input("") }
     }
@@ -155,7 +155,7 @@ extension ShellInterpreter {
     guard let name = arguments.first else {
       throw .exit(2, "\(errorPrefix): .: filename argument required")
     }
-    guard case .text(let text) = try system.find(name) else {
+    guard let text = try system.find(name).text else {
       throw .exit(2, "\(errorPrefix): .: cannot open \(name): No such file")
     }
     let flow = try runScript(text, frame, &system)
@@ -266,7 +266,7 @@ extension ShellInterpreter {
     }
     let parsed = try system.options(
       options, of: "xargs", flags: "r0tx", values: "InLPd", ignored: "P")
-    let words = xargsWords(parsed, try input.all(&system))
+    let words = xargsWords(parsed, try input.all(&system).text)
     let command = rest.isEmpty ? ["echo"] : Array(rest)
     if words.isEmpty, parsed.has("r") { return .next }
     var groups: [[String]]
@@ -279,7 +279,7 @@ extension ShellInterpreter {
     } else if let size = try parsed.number("L"), size > 0, !parsed.has("0"), !parsed.has("d"),
       !words.isEmpty
     {
-      let lines: [[String]] = Lines.split(input.rest).map { xargsWords(parsed, $0) }.filter {
+      let lines: [[String]] = Lines.split(input.rest.text).map { xargsWords(parsed, $0) }.filter {
         !$0.isEmpty
       }
       groups = stride(from: 0, to: lines.count, by: size).map {

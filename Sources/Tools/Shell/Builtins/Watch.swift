@@ -96,10 +96,10 @@ extension ShellInterpreter {
     defer { system.visibleRunning = visible }
     do throws(Halt) {
       _ = try runScript("{ \(line)\n} 2>&1", frame, &system)
-      return system.endCapture()
+      return system.endCapture().text
     } catch {
       restore(nesting, &system)
-      let text = system.endCapture()
+      let text = system.endCapture().text
       guard case .exit(_, let message) = error else { throw error }
       return text + message
     }

@@ -1,5 +1,6 @@
 import Cluster
 import Resources
+import Tree
 
 /// One step on the path from the top of the syntax tree to the command that is running.
 enum Step: Sendable {
@@ -76,35 +77,37 @@ struct Iteration: Sendable {
 
 /// The unread part of standard input.
 struct Input: Sendable {
-  private var text: Substring.UTF8View
+  private var unread: ArraySlice<UInt8>
   /// True when the input comes from the keyboard, if there is one, rather than from a pipe or a file.
   let isTyped: Bool
-  /// The stream of which `text` is only a part, if the input never ends.
+  /// The stream of which `unread` is only a part, if the input never ends.
   private var source: EndlessText?
   /// The size that was last asked of `source`, and the bytes that this gave.
   private var loaded: (size: Int, count: Int) = (0, 0)
 
   init() {
-    text = ""[...].utf8
+    unread = []
     isTyped = true
   }
 
-  init(_ text: String) {
-    self.text = text[...].utf8
+  init(_ bytes: Bytes) {
+    unread = bytes[...]
     isTyped = false
   }
+
+  init(_ text: String) { self.init(text.bytes) }
 
   init(_ source: EndlessText) {
     self.init("")
     self.source = source
   }
 
-  var rest: String { String(Substring(text)) }
+  var rest: Bytes { Bytes(unread) }
 
   /// The unread part of an input that never ends; nil for any other.
   var endless: EndlessText? {
-    let offset: Int = loaded.count - text.count
-    return source?.map { text, _ in String(decoding: text.utf8.dropFirst(offset), as: UTF8.self) }
+    let offset: Int = loaded.count - unread.count
+    return source?.map { bytes, _ in Bytes(bytes.dropFirst(offset)) }
   }
 
   /// Makes `rest` longer if the input never ends. Throws at the limit.
@@ -115,13 +118,13 @@ struct Input: Sendable {
     }
     let size: Int = max(4_096, loaded.size * 4)
     try system.spend(size / 64)
-    let beginning: String = try source.beginning(size, &system)
-    text = beginning[...].utf8.dropFirst(loaded.count - text.count)
-    loaded = (size, beginning.utf8.count)
+    let beginning: Bytes = try source.beginning(size, &system)
+    unread = beginning.dropFirst(loaded.count - unread.count)
+    loaded = (size, beginning.count)
   }
 
   /// All of the unread input. Throws if it never ends.
-  func all(_ system: inout System) throws(Halt) -> String {
+  func all(_ system: inout System) throws(Halt) -> Bytes {
     if let source { throw system.refuse(EndlessText.limit, by: source.writer) }
     return rest
   }
@@ -129,14 +132,11 @@ struct Input: Sendable {
   /// Reads a line without its newline; nil at end of input. `isWhole` is false if the newline is
   /// missing.
   mutating func line(_ system: inout System) throws(Halt) -> (text: String, isWhole: Bool)? {
-    while source != nil, !text.contains(UInt8(ascii: "\n")) { try extend(&system) }
-    guard !text.isEmpty else { return nil }
-    guard let end = text.firstIndex(of: UInt8(ascii: "\n")) else {
-      defer { text = text[text.endIndex...] }
-      return (rest, false)
-    }
-    defer { text = text[text.index(after: end)...] }
-    return (String(Substring(text[..<end])), true)
+    while source != nil, !unread.contains(10) { try extend(&system) }
+    guard !unread.isEmpty else { return nil }
+    let line: ArraySlice<UInt8> = unread.prefix { $0 != 10 }
+    defer { unread = unread.dropFirst(line.count + 1) }
+    return (line.text, line.count < unread.count)
   }
 }
 

@@ -18,7 +18,7 @@ extension ShellInterpreter {
     let prefix: String = "\(dialectErrorPrefix(system)): \(path): "
     let text: String
     switch try system.find(path) {
-    case .text(let found): text = found
+    case .bytes(let bytes): text = bytes.text
     case .folder:
       return fail(126, prefix + (isBash(system) ? FileProblem.isFolder : .denied).text, &system)
     case .missing(FileProblem.denied.text):

@@ -1,4 +1,5 @@
 import Cluster
+import Tree
 
 // Runs a `Command` with the right standard input.
 extension ShellInterpreter {
@@ -30,14 +31,14 @@ extension ShellInterpreter {
       }
       system.endlessInput = input.endless
     }
-    var text: String = input.rest
+    var bytes: Bytes = input.rest
     if input.isTyped, system.hasOpenInput, system.interactiveShellDepth == 0,
       Self.pureFilters.contains(command.name)
         || Self.filters.contains(command.name) && arguments.allSatisfy({ $0.hasPrefix("-") })
         || ["grep", "sed"].contains(command.name) && arguments.count == 1
           && !arguments[0].hasPrefix("-")
     {
-      text = try system.awaitAttachedInput()
+      bytes = try system.awaitAttachedInput()
     }
     // A client that reads an empty pipe or file must forward end of file, not the keyboard.
     let isInteractive: Bool = system.context.isInteractive
@@ -45,7 +46,7 @@ extension ShellInterpreter {
     if !input.isTyped, ["docker", "docker-compose", "kubectl"].contains(command.name) {
       system.context.isInteractive = false
     }
-    return try command.run(arguments, input: text, &system)
+    return try command.run(arguments, input: bytes, &system)
   }
 
   /// Runs a filter on as much of an endless input as it needs, or passes the filtered stream on to
@@ -66,12 +67,12 @@ extension ShellInterpreter {
       case .part: return try filter.run(arguments, input: input.rest, &system)
       case .more: try input.extend(&system)
       case .all:
-        guard filter.progress(arguments, input: "") != nil, let endless = input.endless else {
+        guard filter.progress(arguments, input: []) != nil, let endless = input.endless else {
           return nil
         }
         return try system.print(
-          endless: endless.map { text, system throws(Halt) in
-            try filter.output(arguments, input: text, &system)
+          endless: endless.map { bytes, system throws(Halt) in
+            try filter.output(arguments, input: bytes, &system)
           })
       }
     }
@@ -79,16 +80,16 @@ extension ShellInterpreter {
 }
 
 extension IncrementalCommand {
-  fileprivate func output(_ arguments: [String], input: String, _ system: inout System)
-    throws(Halt) -> String
+  fileprivate func output(_ arguments: [String], input: Bytes, _ system: inout System)
+    throws(Halt) -> Bytes
   {
     system.beginCapture()
     do throws(Halt) { _ = try run(arguments, input: input, &system) } catch {
       _ = system.endCapture()
       throw error
     }
-    let text: String = system.endCapture()
+    let output: Bytes = system.endCapture()
     try system.checkEffort()
-    return text
+    return output
   }
 }

@@ -11,20 +11,20 @@ extension ShellInterpreter {
     let evalFlag: String = Servers.isNode(name) ? "-e" : "-c"
     if InterpreterPrompt.text(of: [name] + arguments) != nil {
       let waits: Bool = input.isTyped && system.hasOpenInput
-      let code: String = try waits ? system.awaitAttachedInput() : input.all(&system)
+      let code: String = try (waits ? system.awaitAttachedInput() : input.all(&system)).text
       return try system.serve([name, evalFlag, code])
     }
     if arguments.starts(with: ["-m", "pip"]) {
       let pip = PythonPackages(name: "pip3", python: name)
       guard pip.isPresent(&system) else { throw .exit(1, "\(name): No module named pip") }
-      return try pip.run(Array(arguments.dropFirst(2)), input: "", &system)
+      return try pip.run(Array(arguments.dropFirst(2)), input: [], &system)
     }
     if arguments.starts(with: ["-m", "venv"]) {
       return try VirtualEnvironment.create(Array(arguments.dropFirst(2)), with: name, &system)
     }
     // An interpreter sees only simulated files, so a script on the real disk is passed as source.
     if let script = arguments.first, !script.hasPrefix("-"), system.simulatedFile(script) == nil,
-      case .text(let code) = try system.find(script)
+      let code = try system.find(script).text
     {
       let status: Int32 = try system.serve([name, evalFlag, code])
       if status != 0 { system.report(ServerLimitations.interpreters["scripts on the workstation"]) }

@@ -1,4 +1,5 @@
 import Cluster
+import Tree
 
 // Pipelines. The stages run one after another, and each reads the complete output of the previous
 // one. While a stage waits, `preview` shows the output that the later stages would have by then.
@@ -93,7 +94,7 @@ extension ShellInterpreter {
   private func preview(_ stages: [Statement], _ system: inout System) -> Bool {
     guard !system.isPreview, system.outputSink == system.innermostBuffer else { return false }
     var copy = self
-    copy.input = Input(Self.wholeLines(system.capturedSoFar))
+    copy.input = Input(Self.wholeLines(system.capturedSoFar.text))
     var trial = system
     trial.isPreview = true
     trial.endlessInput = nil
@@ -111,7 +112,9 @@ extension ShellInterpreter {
       _ = try? command.run(Array(fields.dropFirst()), input: copy.input.rest, &trial)
       copy.input = Input(trial.endCapture())
       if index == stages.count - 1 {
-        for line in Lines.split(copy.input.rest) { system.show(line, beside: trial.outputSink) }
+        for line in Lines.split(copy.input.rest.text) {
+          system.show(line, beside: trial.outputSink)
+        }
       }
     }
     return isDone
@@ -126,7 +129,7 @@ extension ShellInterpreter {
 /// A filter whose output for a prefix of its input is a prefix of its full output.
 protocol IncrementalCommand: Command {
   /// Whether the filter needs more input. Nil if these arguments make it wait for end of input.
-  func progress(_ arguments: [String], input: String) -> FilterProgress?
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress?
 }
 
 /// Whether a filter needs more input than it has received.

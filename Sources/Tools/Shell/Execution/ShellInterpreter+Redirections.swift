@@ -67,7 +67,7 @@ extension ShellInterpreter {
         return true
       }
       switch try system.find(target) {
-      case .text(let text): input = Input(text)
+      case .bytes(let bytes): input = Input(bytes)
       case .folder:
         system.printError(errorMessage(.isFolder, toOpen: target, &system))
         return false
@@ -112,9 +112,9 @@ extension ShellInterpreter {
     let sink: Sink = system.errorSink
     system.beginCapture()
     system.errorSink = system.outputSink
-    let status: Int32? = try system.runTool(["nc", "-zv", "--"] + operands, input: "")
+    let status: Int32? = try system.runTool(["nc", "-zv", "--"] + operands, input: [])
     system.errorSink = sink
-    let report: String = system.endCapture().trimmed
+    let report: String = system.endCapture().text.trimmed
     if status == 0 { return true }
     let reason: String =
       report.split(separator: ": ").last.map(String.init) ?? "Network is unreachable"

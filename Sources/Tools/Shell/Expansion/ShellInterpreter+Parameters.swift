@@ -144,11 +144,11 @@ extension ShellInterpreter {
     let output: String
     do throws(Halt) {
       _ = try run(program, &system)
-      output = system.endCapture()
+      output = system.endCapture().text
     } catch {
       restore(nesting, &system)
       guard case .exit(let status, let message) = error else { throw error }
-      output = system.endCapture()
+      output = system.endCapture().text
       if !message.isEmpty { system.printError(message) }
       system.session.status = status
     }

@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Getopt
+import Tree
 
 /// Commands that edit /etc/passwd and /etc/group: Debian's `useradd` family, and `adduser`,
 /// `addgroup` and `deluser` in their BusyBox and Debian variants.
@@ -13,7 +14,7 @@ struct AccountTool: Command {
     } + [SwitchUser()]
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let isBusybox = system.imageBase.isBusybox
     // The `useradd` family is low-level. Debian's `adduser` family wraps it, and BusyBox lacks it.
@@ -247,7 +248,7 @@ struct AccountTool: Command {
   }
 
   private func append(_ row: String, to file: String, _ system: inout System) throws(Halt) {
-    if let problem = try system.appendFile(file, row + "\n") {
+    if let problem = try system.appendFile(file, (row + "\n").bytes) {
       throw .exit(1, "\(name): cannot open \(file): \(problem.text)")
     }
   }
@@ -267,7 +268,7 @@ struct SwitchUser: Command {
   let name = "su"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let words = arguments.filter { $0 != "-" }
     let options = try system.options(

@@ -1,13 +1,14 @@
 import Cluster
 import Files
 import Getopt
+import Tree
 
 /// `chmod`, `chown` and `chgrp`.
 struct Chmod: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     // In `chmod -x FILE`, `-x` is a mode and not an option.
     let isMode =

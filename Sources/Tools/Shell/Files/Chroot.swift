@@ -1,4 +1,5 @@
 import Cluster
+import Tree
 
 /// `chroot DIRECTORY [COMMAND…]`, only for a node's root file system as a debugging pod mounts it.
 /// The command then runs on that node.
@@ -6,7 +7,7 @@ struct Chroot: Command {
   let name = "chroot"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard let folder = arguments.first else {
       throw .exit(

@@ -1,13 +1,14 @@
 import Cluster
 import Files
 import Getopt
+import Tree
 
 /// Copies (`cp`) or moves (`mv`) files and folders.
 struct Cp: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "rRafvpnTi", long: ["recursive": "r", "force": "f"], ignored: "i")

@@ -9,7 +9,7 @@ struct Date: Command {
   let name = "date"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options: Arguments = try system.checked(
       Arguments(

@@ -2,13 +2,14 @@ import Cluster
 import Files
 import Getopt
 import Simulation
+import Tree
 
 /// `dd`: copies blocks of bytes, as in `dd if=/dev/zero of=FILE bs=1M count=10`.
 struct Dd: IncrementalCommand {
   let name = "dd"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let operands: DdOperands = try DdOperands(arguments)
     let source: String = operands.source
@@ -18,7 +19,7 @@ struct Dd: IncrementalCommand {
     if !isEndless {
       let texts = try FilterInput(source.isEmpty ? [] : [source], input: input, of: name, &system)
       guard !texts.hasFailed else { return 1 }
-      let rest: ArraySlice<UInt8> = texts.joined.fileBytes.dropFirst(operands.skip)
+      let rest: ArraySlice<UInt8> = texts.bytes.dropFirst(operands.skip)
       if operands.length != nil { system.noteEarlyExit(isReached: rest.count > bytes) }
       let data: [UInt8] = Array(rest.prefix(bytes))
       bytes = data.count
@@ -32,7 +33,7 @@ struct Dd: IncrementalCommand {
       }
       try system.sleep(Milliseconds(Int64(min(bytes / 2_000_000, 1_000_000_000))))
     } else {
-      try put(Array(system.read(device: source, count: bytes).utf8), operands, &system)
+      try put(system.read(device: source, count: bytes), operands, &system)
     }
     guard !arguments.contains("status=none") else { return 0 }
     func records(_ size: Int) -> String { "\(bytes / size)+\(bytes % size == 0 ? 0 : 1) records" }
@@ -46,7 +47,7 @@ struct Dd: IncrementalCommand {
     return 0
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? { nil }
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? { nil }
 
   private func put(_ data: [UInt8], _ operands: DdOperands, _ system: inout System) throws(Halt) {
     let target: String = operands.target
@@ -56,18 +57,17 @@ struct Dd: IncrementalCommand {
     }
     var old: [UInt8] = []
     if !target.isEmpty, operands.seek > 0 || !operands.truncates,
-      case .text(let text) = try system.find(target)
+      let found = try system.find(target).bytes
     {
-      old = text.fileBytes
+      old = found
     }
     let start: Int =
       !operands.truncates && (operands.appends || data.isEmpty) ? old.count : operands.seek
     var bytes: [UInt8] = Array(old.prefix(start))
     bytes += [UInt8](repeating: 0, count: start - bytes.count) + data
     if !operands.truncates { bytes += old.dropFirst(bytes.count) }
-    let text = String(fileBytes: bytes)
-    if target.isEmpty { return system.print(text, terminator: "") }
-    if let problem = system.writeFile(target, text) {
+    if target.isEmpty { return system.write(bytes) }
+    if let problem = system.writeFile(target, bytes) {
       let attempt = problem == .noSpace ? "error writing" : "failed to open"
       throw .exit(1, "dd: \(attempt) '\(target)': \(problem.text)")
     }
@@ -100,7 +100,7 @@ struct Truncate: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let letter: Character = name == "truncate" ? "s" : "l"
     let options = try system.options(
@@ -114,10 +114,8 @@ struct Truncate: Command {
     let size = try Dd.size(text, for: name)
     guard size <= System.fileLimit.count else { throw system.refuse(System.fileLimit) }
     for file in options.operands {
-      var old = ""
-      if case .text(let found) = try system.find(file) { old = found }
-      let kept = String(decoding: old.utf8.prefix(size), as: UTF8.self)
-      let filler = String(repeating: "\0", count: max(0, size - kept.utf8.count))
+      let kept = Bytes(try system.find(file).bytes?.prefix(size) ?? [])
+      let filler = Bytes(repeating: 0, count: size - kept.count)
       if let problem = system.writeFile(file, kept + filler) {
         throw .exit(1, "\(name): cannot open '\(file)' for writing: \(problem.text)")
       }

@@ -8,7 +8,7 @@ struct Du: Command {
   let name = "du"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "shackmx", values: "d",
@@ -66,7 +66,7 @@ struct Mktemp: Command {
   let name = "mktemp"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "dqut", values: "p", long: ["directory": "d", "tmpdir": "p"],

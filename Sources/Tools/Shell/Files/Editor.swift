@@ -1,6 +1,7 @@
 import Cluster
 import Files
 import Messages
+import Tree
 
 /// `vi FILE` and other editors: opens a simulated file in the learner's real editor, and writes the
 /// saved text back to the world.
@@ -12,7 +13,7 @@ struct Editor: Command {
   static let all: [any Command] = ["code", "emacs", "nano", "vi", "vim"].map { Editor(name: $0) }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if system.isUnattended, system.context.isTerminal {
       system.note("an editor as a container's command")
@@ -24,7 +25,7 @@ struct Editor: Command {
     }
     var before = ""
     switch try system.find(path) {
-    case .text(let text): before = text
+    case .bytes(let bytes): before = bytes.text
     case .folder: throw .exit(1, "\(name): \(path): is a directory")
     case .missing: break
     }

@@ -10,7 +10,7 @@ enum FileText {
       switch node.content {
       case .folder: "d"
       case .link: "l"
-      case .text, .deferred: "-"
+      case .bytes, .deferred: "-"
       }
     let special: [(bit: UInt16, letters: (Character, Character))] = [
       (0o4000, ("s", "S")), (0o2000, ("s", "S")), (0o1000, ("t", "T")),
@@ -100,7 +100,7 @@ extension System {
     if context.place == .workstation { return accounts() }
     var texts: [String] = []
     for path in ["/etc/passwd", "/etc/group"] {
-      if case .text(let text) = try find(path) { texts.append(text) } else { texts.append("") }
+      if let text = try find(path).text { texts.append(text) } else { texts.append("") }
     }
     return Accounts(passwd: texts[0], group: texts[1])
   }

@@ -1,17 +1,18 @@
 import Cluster
 import Files
+import Tree
 
 /// A filter's input: the named files, or standard input if there are none or the name is `-`. An
 /// unreadable file prints an error and sets `hasFailed`.
 struct FilterInput {
-  var all: [(name: String, text: String)] = []
+  var all: [(name: String, bytes: Bytes)] = []
   var hasFailed = false
 
   /// No input at all.
   init() {}
 
   init(
-    _ names: [String], input: String, of program: String, _ system: inout System
+    _ names: [String], input: Bytes, of program: String, _ system: inout System
   ) throws(Halt) {
     for name in names.isEmpty ? ["-"] : names {
       if system.isEndlessDevice(name) {
@@ -26,9 +27,9 @@ struct FilterInput {
         continue
       }
       switch try system.find(name) {
-      case .text(let text):
-        try system.spend(bytes: text.utf8.count)
-        all.append((name, text))
+      case .bytes(let bytes):
+        try system.spend(bytes: bytes.count)
+        all.append((name, bytes))
       case .folder:
         system.printError("\(program): \(name): Is a directory")
         hasFailed = true
@@ -58,7 +59,8 @@ struct FilterInput {
     }
   }
 
-  var joined: String { all.map(\.text).joined() }
-  var lines: [String] { all.flatMap { Lines.split($0.text) } }
+  var bytes: Bytes { all.reduce(into: []) { $0 += $1.bytes } }
+  var text: String { bytes.text }
+  var lines: [String] { all.flatMap { Lines.split($0.bytes.text) } }
   var status: Int32 { hasFailed ? 1 : 0 }
 }

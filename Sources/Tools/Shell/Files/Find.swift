@@ -3,13 +3,14 @@ import Files
 import Getopt
 import Patterns
 import Simulation
+import Tree
 
 /// `find`: searches a tree by name, type, size and age (POSIX.1-2017, find).
 struct Find: Command {
   let name = "find"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let starts = Array(arguments.prefix { !$0.hasPrefix("-") && $0 != "!" && $0 != "(" })
     var search = try Search(Array(arguments.dropFirst(starts.count)), &system)

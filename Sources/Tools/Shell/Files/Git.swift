@@ -1,13 +1,14 @@
 import Cluster
 import Getopt
 import Sites
+import Tree
 
 /// `git clone`, for the few repositories that the simulated internet has.
 struct Git: Command {
   let name = "git"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if arguments.first == "--version" {
       system.print("git version 2.39.5")

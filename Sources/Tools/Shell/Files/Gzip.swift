@@ -1,39 +1,40 @@
+import Archives
 import Cluster
 import Files
 import Getopt
+import Tree
 
-/// `gzip`, `gunzip` and `zcat`. Simulated files are text, so compression only adds gzip's magic
-/// number, and the file does not shrink.
+/// `gzip`, `gunzip` and `zcat`. Every level compresses alike.
 struct Gzip: Command {
   let name: String
 
   static let all: [any Command] = ["gzip", "gunzip", "zcat"].map { Gzip(name: $0) }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "cdfkqvn123456789",
       long: ["stdout": "c", "decompress": "d", "keep": "k", "force": "f", "best": "9"])
     let unpacks = name != "gzip" || options.has("d")
-    if !unpacks { system.note("gzip compression") }
     let isPrinted = name == "zcat" || options.has("c")
     guard !options.operands.isEmpty else {
       try system.readInputToEnd()
-      system.print(try convert(input, "stdin", unpacks, &system), terminator: "")
+      system.write(try convert(input, "stdin", unpacks, &system))
       return 0
     }
     var status: Int32 = 0
     for path in options.operands {
-      let source = unpacks && !path.hasSuffix(".gz") ? path + ".gz" : path
-      guard case .text(let text) = try system.find(source) else {
+      let isTarball: Bool = path.hasSuffix(".tgz")
+      let source = unpacks && !isTarball && !path.hasSuffix(".gz") ? path + ".gz" : path
+      guard let bytes = try system.find(source).bytes else {
         system.printError("\(name): \(source): No such file or directory")
         status = 1
         continue
       }
-      let result = try convert(text, source, unpacks, &system)
+      let result = try convert(bytes, source, unpacks, &system)
       if isPrinted {
-        system.print(result, terminator: "")
+        system.write(result)
         continue
       }
       if !unpacks, source.hasSuffix(".gz") {
@@ -41,7 +42,7 @@ struct Gzip: Command {
         status = 2
         continue
       }
-      let target = unpacks ? String(source.dropLast(3)) : source + ".gz"
+      let target = unpacks ? source.dropLast(3) + (isTarball ? "tar" : "") : source + ".gz"
       if let problem = system.writeFile(target, result) {
         throw .exit(1, "\(name): \(target): \(problem.text)")
       }
@@ -50,23 +51,31 @@ struct Gzip: Command {
     return status
   }
 
-  private func convert(_ text: String, _ path: String, _ unpacks: Bool, _ system: inout System)
-    throws(Halt) -> String
+  private func convert(_ bytes: Bytes, _ path: String, _ unpacks: Bool, _ system: inout System)
+    throws(Halt) -> Bytes
   {
-    if !unpacks { return GzipFile.mark + text }
-    guard let whole = try system.gunzip(text) else {
-      throw .exit(1, "\ngzip: \(path): not in gzip format")
-    }
-    return whole
+    unpacks ? try system.gunzip(bytes, named: path) : try system.gzip(bytes)
   }
 }
 
 extension System {
-  /// The original content of a gzip file; nil if it is not one, or is damaged.
-  package mutating func gunzip(_ text: String) throws(Halt) -> String? {
-    if let content = GzipFile.unpacked(text) { return content }
-    if GzipFile.exceedsLimit(text) { throw refuse(GzipFile.limit) }
-    return nil
+  /// Refuses what could not be unpacked again.
+  mutating func gzip(_ bytes: Bytes) throws(Halt) -> Bytes {
+    guard bytes.count <= GzipFile.limit.count else { throw refuse(GzipFile.limit) }
+    try spend(bytes: bytes.count)
+    return GzipWriter.compressed(bytes)
+  }
+
+  /// The content of a gzip file. Exits with gzip's error if it is not an intact one.
+  package mutating func gunzip(_ bytes: Bytes, named path: String) throws(Halt) -> Bytes {
+    do { return try GzipFile.unpacked(bytes) } catch {
+      switch error {
+      case .tooLarge: throw refuse(GzipFile.limit)
+      case .notGzip: throw .exit(1, "\ngzip: \(path): not in gzip format")
+      case .truncated: throw .exit(1, "\ngzip: \(path): unexpected end of file")
+      case .damaged: throw .exit(1, "\ngzip: \(path): invalid compressed data--format violated")
+      }
+    }
   }
 }
 
@@ -75,7 +84,7 @@ struct Split: Command {
   let name = "split"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "d", values: "lban",
@@ -84,7 +93,7 @@ struct Split: Command {
     let texts = try FilterInput(Array(options.operands.prefix(1)), input: input, of: name, &system)
     guard !texts.hasFailed else { return 1 }
     let prefix = options.operands.count > 1 ? options.operands[1] : "x"
-    var parts: [String] = []
+    var parts: [Bytes] = []
     if let size = options["b"] {
       guard let bytes = Int(size.prefix { $0.isNumber }), bytes > 0 else {
         throw .exit(1, "split: invalid number of bytes: ‘\(size)’")
@@ -100,17 +109,17 @@ struct Split: Command {
         throw .exit(
           1, "split: invalid number of bytes: ‘\(size)’: Value too large for defined data type")
       }
-      var rest = Array(texts.joined.utf8)[...]
+      var rest = texts.bytes[...]
       while !rest.isEmpty {
         try system.spend(bytes: 1)
-        parts.append(String(decoding: rest.prefix(partSize), as: UTF8.self))
+        parts.append(Bytes(rest.prefix(partSize)))
         rest = rest.dropFirst(partSize)
       }
     } else {
       let count = max(1, try options.number("l") ?? 1000)
-      var rest = texts.lines[...]
+      var rest = texts.bytes.lines[...]
       while !rest.isEmpty {
-        parts.append(Lines.join(rest.prefix(count)))
+        parts.append(Bytes(rest.prefix(count).joined()))
         rest = rest.dropFirst(count)
       }
     }

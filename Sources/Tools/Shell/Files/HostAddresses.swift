@@ -31,8 +31,8 @@ enum HostAddresses {
 
   private static func ofInterfaces(_ system: inout System) throws(Halt) -> [String] {
     system.beginCapture()
-    _ = try system.runTool(["ip", "-4", "addr"], input: "")
-    return Lines.split(system.endCapture()).compactMap { line in
+    _ = try system.runTool(["ip", "-4", "addr"], input: [])
+    return Lines.split(system.endCapture().text).compactMap { line in
       let words: [Substring] = line.split(separator: " ")
       guard words.count > 1, words[0] == "inet", words.last != "lo" else { return nil }
       return String(words[1].prefix { $0 != "/" })

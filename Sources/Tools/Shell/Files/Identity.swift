@@ -2,13 +2,14 @@ import Cluster
 import Files
 import Getopt
 import Simulation
+import Tree
 
 /// The identity of the user and the host: `whoami`, `id`, `hostname`, `uname`.
 struct Identity: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     switch name {
     case "whoami":
@@ -114,7 +115,7 @@ struct Printenv: Command {
   let name = "printenv"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let environment = system.session.environment
     if arguments.isEmpty {
@@ -139,7 +140,7 @@ struct PathPart: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let arguments =
       name == "basename" ? try system.options(arguments, of: name, flags: "").operands : arguments
@@ -170,7 +171,7 @@ struct Clear: Command {
   let name = "clear"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if system.context.isTerminal { system.print(Shell.clearing, terminator: "") }
     return 0

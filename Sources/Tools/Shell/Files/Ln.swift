@@ -2,6 +2,7 @@ import Cluster
 import Files
 import Getopt
 import Machines
+import Tree
 
 /// `ln`: creates symbolic links. A hard link is simulated by a copy, because a file has only one
 /// name.
@@ -9,7 +10,7 @@ struct Ln: Command {
   let name = "ln"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "sfnvT", long: ["symbolic": "s", "force": "f"], ignored: "v")
@@ -55,7 +56,7 @@ struct Readlink: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "fenmsqz", ignored: name == "realpath" ? "msz" : "mz")

@@ -9,7 +9,7 @@ struct Ls: Command {
   let name = "ls"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "alA1hRdtrFinLHS", long: ["all": "a", "almost-all": "A"],

@@ -1,13 +1,14 @@
 import Cluster
 import Files
 import Getopt
+import Tree
 
 /// `mkdir`: creates directories.
 struct Mkdir: Command {
   let name = "mkdir"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "pv", values: "m", long: ["parents": "p", "mode": "m"],
@@ -44,7 +45,7 @@ struct Touch: Command {
   let name = "touch"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "acm", values: "dtr", ignored: "dtr")

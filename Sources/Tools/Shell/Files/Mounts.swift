@@ -2,13 +2,14 @@ import Cluster
 import Files
 import Getopt
 import Simulation
+import Tree
 
 /// `mount` without operands, which lists the mounts. Mounting is not simulated.
 struct MountTool: Command {
   let name = "mount"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(arguments, of: name, flags: "afnrvwl", values: "to")
     if !options.operands.isEmpty {
@@ -32,7 +33,7 @@ struct Df: Command {
   let name = "df"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "hHkmaTPil", values: "tx", ignored: "itx")

@@ -7,7 +7,7 @@ import Tree
 extension NetworkTool {
   /// Replaces `-d @FILE` with the file's text and `-b FILE` with the cookies in it.
   static func curlArguments(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> [String] {
     var result = arguments
     for index in arguments.indices.dropFirst() {
@@ -16,19 +16,19 @@ extension NetworkTool {
       let isShortOption = option.hasPrefix("-") && !option.hasPrefix("--")
       let isForm = option == "--data" || isShortOption && option.hasSuffix("d")
       if isForm || option == "--data-binary" || option == "--json", value.hasPrefix("@") {
-        var text = input
+        var bytes: Bytes = input
         if value == "@-" {
           try system.readInputToEnd()
         } else {
-          guard case .text(let found) = try system.find(String(value.dropFirst())) else {
+          guard let found = try system.find(String(value.dropFirst())).bytes else {
             throw .exit(26, "curl: option \(option): error encountered when reading a file")
           }
-          text = found
+          bytes = found
         }
-        result[index] = isForm ? text.filter { !$0.isNewline } : text
+        result[index] = (isForm ? bytes.filter { $0 != 10 && $0 != 13 } : bytes).text
       } else if option == "--cookie" || isShortOption && option.hasSuffix("b"),
         !value.contains("="),
-        case .text(let jar) = try system.find(value)
+        let jar = try system.find(value).text
       {
         result[index] = jar.scannedLines.map { $0.split(separator: "\t") }.filter { $0.count == 7 }
           .map { "\($0[5])=\($0[6])" }.joined(separator: "; ")
@@ -46,7 +46,7 @@ extension NetworkTool {
   ) throws(Halt) -> String {
     var text: String = ""
     var reason: String = "80000002:system library::No such file or directory"
-    if case .text(let found) = try system.find(path) {
+    if let found = try system.find(path).text {
       text = found
       reason = "0480006C:PEM routines::no start line"
     }
@@ -56,7 +56,7 @@ extension NetworkTool {
         "curl: (58) could not load PEM client certificate from \(path), OpenSSL error error:\(reason), (no key found, wrong pass phrase, or wrong file format?)"
       )
     }
-    guard case .text(let secret) = try system.find(key),
+    guard let secret = try system.find(key).text,
       let pair = try? KeyPair(certificate: text, key: secret)
     else { throw .exit(58, "curl: (58) unable to set private key file: '\(key)' type PEM") }
     return pair.certificates[0].pem
@@ -67,7 +67,7 @@ extension NetworkTool {
     guard let database = arguments.first,
       ["passwd", "group"].contains(database) || arguments == ["hosts"]
     else { return nil }
-    guard case .text(let text) = try system.find("/etc/" + database) else { return 2 }
+    guard let text = try system.find("/etc/" + database).text else { return 2 }
     let lines = text.scannedLines.filter { !$0.isEmpty && !$0.hasPrefix("#") }
     let keys = arguments.dropFirst()
     let found = keys.compactMap { key in
@@ -99,7 +99,7 @@ extension NetworkTool {
     if isSystem || !hasFileOperands { files.append("/etc/sysctl.conf") }
     var status: Int32 = 0
     for file in files {
-      guard case .text(let text) = try system.find(file) else {
+      guard let text = try system.find(file).text else {
         // Debian's own /etc/sysctl.conf holds only comments.
         if !hasFileOperands { continue }
         throw .exit(255, "sysctl: cannot open \"\(file)\": No such file or directory")
@@ -116,7 +116,7 @@ extension NetworkTool {
       }
       if settings.isEmpty { continue }
       let words = ["sysctl", isQuiet ? "-qw" : "-w"] + settings
-      status = max(status, try system.runTool(words, input: "") ?? 1)
+      status = max(status, try system.runTool(words, input: []) ?? 1)
     }
     return status
   }

@@ -2,6 +2,7 @@ import Cluster
 import Machines
 import Messages
 import TLS
+import Tree
 
 /// Runs a `HostTool` such as curl or ip, which works on the simulated network, as a shell command.
 struct NetworkTool: Command {
@@ -13,7 +14,7 @@ struct NetworkTool: Command {
   private static let bindImages: [String] = ["nicolaka/netshoot", "network-multitool", "agnhost"]
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if name == "ip", let command = NamespaceCommand(arguments) {
       return try command.run(input: input, &system)
@@ -28,7 +29,7 @@ struct NetworkTool: Command {
     }
     // The rules file may be on the workstation, because machines have few files of their own.
     if name == "iptables-restore", let file = arguments.last, !file.hasPrefix("-") {
-      input = try Self.text(file, &system)
+      input = try Self.text(file, &system).bytes
       arguments.removeLast()
     }
     if name == "getent", let status = try Self.findEntries(arguments, &system) { return status }
@@ -36,7 +37,7 @@ struct NetworkTool: Command {
     if name == "curl" { arguments = try Self.curlArguments(arguments, input: input, &system) }
     // For curl and GNU wget, `input` carries the trusted certificates to the tool.
     if name == "curl", arguments.contains(where: { $0.hasPrefix("https://") || $0 == "-L" }) {
-      input = try Self.trusted(arguments, &system)
+      input = try Self.trusted(arguments, &system).bytes
     }
     var tool = name
     if case .container = system.context.place {
@@ -51,7 +52,7 @@ struct NetworkTool: Command {
     }
     if name == "wget", Self.hasGNUWget(&system) {
       tool = "gnu/wget"
-      input = try Self.trusted([], &system)
+      input = try Self.trusted([], &system).bytes
     }
     // If the download's file exists, GNU wget picks a new name and BusyBox's refuses.
     if name == "wget",
@@ -120,14 +121,14 @@ struct NetworkTool: Command {
       return ""
     }
     let file = arguments[index + 1]
-    guard case .text(let text) = try system.find(file), Certificate.all(in: text)?.isEmpty == false
+    guard let text = try system.find(file).text, Certificate.all(in: text)?.isEmpty == false
     else { throw .exit(77, "curl: (77) error setting certificate file: \(file)") }
     return text
   }
 
   /// Reads a file here or, if it is missing, from the home directory on the workstation.
   private static func text(_ file: String, _ system: inout System) throws(Halt) -> String {
-    if case .text(let text) = try system.find(file) { return text }
+    if let text = try system.find(file).text { return text }
     let context = system.context
     let session = system.session
     defer {
@@ -136,7 +137,7 @@ struct NetworkTool: Command {
     }
     system.context.place = .workstation
     system.session.folder = ShellSession.home
-    if case .text(let text) = try system.find(file) { return text }
+    if let text = try system.find(file).text { return text }
     throw .exit(1, "Can't open \(file): No such file or directory")
   }
 }

@@ -17,7 +17,7 @@ struct NodePackages: ImageSpecificCommand {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard isPresent(&system) else { throw system.missingProgram(name) }
     let isYarn = name == "yarn"
@@ -84,7 +84,7 @@ struct NodePackages: ImageSpecificCommand {
   }
 
   private func package(_ system: inout System) throws(Halt) -> Value {
-    guard case .text(let text) = try system.find("package.json") else {
+    guard let text = try system.find("package.json").text else {
       let path = system.absolute("package.json")
       system.record(.open(path, .missing))
       throw .exit(
@@ -231,7 +231,7 @@ struct Nodemon: Command {
   let name = "nodemon"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard system.hasServer("node"),
       ["node_modules", NodePackages.globalFolder].contains(where: {

@@ -1,12 +1,13 @@
 import Cluster
 import Messages
+import Tree
 
 /// `on HOST COMMAND…` and `ssh HOST COMMAND…`: runs a line on another host.
 struct On: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let language = system.context.language
     let login: SSHLogin? = name == "ssh" ? SSHLogin(arguments) : nil

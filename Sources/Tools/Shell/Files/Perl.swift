@@ -1,4 +1,5 @@
 import Cluster
+import Tree
 
 /// `perl`, only for the Job in the Kubernetes documentation that prints digits of pi with `bpi`.
 struct Perl: ImageSpecificCommand {
@@ -7,7 +8,7 @@ struct Perl: ImageSpecificCommand {
   func isPresent(_ system: inout System) -> Bool { !system.imageBase.isBusybox }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     // An empty program on standard input.
     if arguments.isEmpty, input.isEmpty { return 0 }

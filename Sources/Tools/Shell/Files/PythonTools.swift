@@ -2,6 +2,7 @@ import Cluster
 import Files
 import Getopt
 import Servers
+import Tree
 
 /// `pip`: installs packages where the simulated Python finds them.
 struct PythonPackages: ImageSpecificCommand {
@@ -31,7 +32,7 @@ struct PythonPackages: ImageSpecificCommand {
   ]
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let interpreter: ScriptInterpreter = system.interpreter(python)
     guard isPresent(&system) else { throw system.missingProgram(name) }
@@ -75,7 +76,7 @@ struct PythonPackages: ImageSpecificCommand {
     while let word = words.popFirst() {
       if word == "-r" || word == "--requirement" {
         let file = words.popFirst() ?? ""
-        guard case .text(let text) = try system.find(file) else {
+        guard let text = try system.find(file).text else {
           throw .exit(
             1,
             "ERROR: Could not open requirements file: [Errno 2] No such file or directory: '\(file)'"
@@ -196,7 +197,7 @@ struct PythonModule: ImageSpecificCommand {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard isPresent(&system) else { throw .exit(127, "sh: \(name): not found") }
     return try system.serve(["python3", "-m", name] + arguments)

@@ -1,13 +1,14 @@
 import Cluster
 import Files
 import Getopt
+import Tree
 
 /// `rm` and `rmdir`. A file on the real disk is only hidden from the world, never deleted.
 struct Rm: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "rRfivdp",

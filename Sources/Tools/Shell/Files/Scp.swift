@@ -2,13 +2,14 @@ import Cluster
 import Files
 import Getopt
 import Patterns
+import Tree
 
 /// `scp`: copies files to or from a machine, which an operand names as `HOST:PATH`.
 struct Scp: Command {
   let name = "scp"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(arguments, of: name, flags: "rpqCBv", values: "iPoF")
     guard options.operands.count > 1, let target = options.operands.last else {

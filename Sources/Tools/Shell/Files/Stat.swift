@@ -8,7 +8,7 @@ struct Stat: Command {
   let name = "stat"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "Lft", values: "c", long: ["format": "c", "dereference": "L"],
@@ -38,7 +38,7 @@ struct Stat: Command {
     switch node.content {
     case .folder: "directory"
     case .link: "symbolic link"
-    case .text, .deferred: node.size == 0 ? "regular empty file" : "regular file"
+    case .bytes, .deferred: node.size == 0 ? "regular empty file" : "regular file"
     }
   }
 

@@ -1,14 +1,15 @@
+import Archives
 import Cluster
 import Files
 import Getopt
 import Tree
 
-/// `tar`: creates, lists and extracts archives. Compression options have no effect.
+/// `tar`: creates, lists and extracts archives.
 struct Tar: Command {
   let name = "tar"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var arguments = arguments
     // The first word may leave out its dash: `tar cvf`.
@@ -26,22 +27,26 @@ struct Tar: Command {
         "tar: You must specify one of the '-Acdtrux', '--delete' or '--test-label' options\nTry 'tar --help' or 'tar --usage' for more information."
       )
     }
+    if let letter = "jJ".first(where: options.has) {
+      throw system.unsimulated("tar -\(letter)", status: 2)
+    }
     let file = options["f"] ?? "-"
     let folder = options["C"] ?? "."
     if options.has("c") { return try pack(options, file, folder, &system) }
-    let text: String
+    var bytes: Bytes
     if file == "-" {
-      text = input
+      bytes = input
     } else {
-      guard case .text(let found) = try system.find(file) else {
+      guard let found = try system.find(file).bytes else {
         throw .exit(
           2,
           "tar: \(file): Cannot open: No such file or directory\ntar: Error is not recoverable: exiting now"
         )
       }
-      text = found
+      bytes = found
     }
-    guard let archive = TarArchive(parsing: try system.gunzip(text) ?? text) else {
+    if GzipFile.matches(bytes) { bytes = try system.gunzip(bytes, named: "stdin") }
+    guard let archive = TarArchive(parsing: bytes) else {
       throw .exit(
         2,
         "tar: This does not look like a tar archive\ntar: Exiting with failure status due to previous errors"
@@ -130,9 +135,10 @@ struct Tar: Command {
     if status != 0 {
       system.printError("tar: Exiting with failure status due to previous errors")
     }
+    let bytes: Bytes = options.has("z") ? try system.gzip(archive.bytes) : archive.bytes
     if file == "-" {
-      system.print(archive.text, terminator: "")
-    } else if let problem = system.writeFile(file, archive.text) {
+      system.write(bytes)
+    } else if let problem = system.writeFile(file, bytes) {
       throw .exit(2, "tar: \(file): Cannot open: \(problem.text)")
     }
     return status

@@ -1,6 +1,7 @@
 import Cluster
 import Messages
 import Patterns
+import Tree
 
 /// `test` and `[` (POSIX.1-2017, test), and the `[[` of bash and BusyBox, which also matches
 /// patterns.
@@ -10,7 +11,7 @@ struct Test: Command {
   private static let depthLimit: Limit = .nesting(200)
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var words = arguments[...]
     if name == "[" {

@@ -1,5 +1,6 @@
 import Cluster
 import Getopt
+import Tree
 
 /// A subset of awk: patterns, fields, variables, `print`, `printf`, `if`, `BEGIN` and `END`. Loops
 /// and user-defined functions are not simulated.
@@ -12,7 +13,7 @@ struct Awk: IncrementalCommand {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.checked(parse(arguments), of: name, status: 2)
     guard let text = options.operands.first else {
@@ -52,7 +53,7 @@ struct Awk: IncrementalCommand {
     return run.exit ?? status
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? {
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? {
     guard let options = parse(arguments).valid, options.operands.count == 1,
       !options.operands[0].contains("END")
     else { return nil }

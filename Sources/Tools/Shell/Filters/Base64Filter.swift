@@ -7,7 +7,7 @@ struct Base64Filter: Command {
   let name = "base64"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "di", values: "w",
@@ -18,7 +18,7 @@ struct Base64Filter: Command {
       let isData: (UInt8) -> Bool = {
         Unicode.Scalar($0).properties.isAlphabetic && $0 < 128 || "0123456789+/".utf8.contains($0)
       }
-      let plain: [UInt8] = texts.joined.utf8.filter { byte in
+      let plain: [UInt8] = texts.bytes.filter { byte in
         options.has("i")
           ? isData(byte) || byte == UInt8(ascii: "=")
           : byte != UInt8(ascii: "\n") && byte != UInt8(ascii: "\r")
@@ -29,13 +29,13 @@ struct Base64Filter: Command {
         let start = String(decoding: plain.prefix(while: isData), as: UTF8.self)
         let bytes: [UInt8] =
           Base64.decoded(start.paddedForBase64) ?? Base64.decoded(String(start.dropLast())) ?? []
-        system.print(String(decoding: bytes, as: UTF8.self), terminator: "")
+        system.write(bytes)
         throw .exit(1, "base64: invalid input")
       }
-      system.print(String(fileBytes: bytes), terminator: "")
+      system.write(bytes)
       return 0
     }
-    let text = Base64.encoded(texts.joined.fileBytes)
+    let text = Base64.encoded(texts.bytes)
     let width = try options.number("w") ?? 76
     guard width > 0 else {
       system.print(text, terminator: "")

@@ -1,12 +1,13 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `cat`: concatenates files. `less` and `more` do the same, and ignore their options.
 struct Cat: IncrementalCommand {
   var name = "cat"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let arguments =
       name == "cat" ? arguments : arguments.filter { !$0.hasPrefix("-") && !$0.hasPrefix("+") }
@@ -17,22 +18,22 @@ struct Cat: IncrementalCommand {
       return try system.print(endless: system.content(ofDevice: arguments[0]))
     }
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
-    var text = texts.joined
-    if options.has("A") { text = String(decoding: text.utf8.flatMap(Self.visible), as: UTF8.self) }
+    var bytes: Bytes = texts.bytes
+    if options.has("A") { bytes = bytes.flatMap(Self.visible) }
     if options.has("n") || options.has("b") || options.has("E") || options.has("A") {
       var number = 0
-      var result = ""
-      for piece in LineCount.pieces(text) {
-        if options.has("n") || (options.has("b") && piece != "\n") {
+      var result: Bytes = []
+      for line in bytes.lines {
+        if options.has("n") || (options.has("b") && line != [10]) {
           number += 1
-          result += String(number).leftPadded(to: 6) + "\t"
+          result += (String(number).leftPadded(to: 6) + "\t").bytes
         }
         let showsLineEnds = options.has("E") || options.has("A")
-        result += showsLineEnds && piece.hasSuffix("\n") ? piece.dropLast() + "$\n" : piece
+        result += showsLineEnds && line.last == 10 ? line.dropLast() + "$\n".bytes : line
       }
-      text = result
+      bytes = result
     }
-    if !text.isEmpty { system.print(text, terminator: "") }
+    if !bytes.isEmpty { system.write(bytes) }
     return texts.status
   }
 
@@ -44,7 +45,7 @@ struct Cat: IncrementalCommand {
       + (low < 32 || low == 127 ? [UInt8(ascii: "^"), low ^ 64] : [low])
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? {
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? {
     arguments.allSatisfy { $0.hasPrefix("-") } ? .wantsMore : nil
   }
 }
@@ -54,13 +55,11 @@ struct Tac: Command {
   let name = "tac"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let texts = try FilterInput(
       system.options(arguments, of: name, flags: "").operands, input: input, of: name, &system)
-    for (_, text) in texts.all {
-      system.print(Lines.join(Lines.split(text).reversed()), terminator: "")
-    }
+    for (_, bytes) in texts.all { system.write(Bytes(bytes.lines.reversed().joined())) }
     return texts.status
   }
 }

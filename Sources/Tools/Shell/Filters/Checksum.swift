@@ -13,21 +13,21 @@ struct Checksum: Command {
   static let all: [any Command] = ["md5sum", "sha1sum", "sha256sum"].map { Checksum(name: $0) }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "cbts", long: ["check": "c", "status": "s", "binary": "b"])
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
     guard options.has("c") else {
-      for (file, text) in texts.all { system.print("\(hash(text))  \(file)") }
+      for (file, bytes) in texts.all { system.print("\(hash(bytes))  \(file)") }
       return texts.status
     }
     var failures = 0
     for line in texts.lines {
       guard let end = line.firstIndex(of: " ") else { continue }
       let file = String(line[end...].dropFirst(2))
-      let found = try FilterInput([file], input: "", of: name, &system)
-      let isSame = !found.hasFailed && hash(found.joined) == line[..<end]
+      let found = try FilterInput([file], input: [], of: name, &system)
+      let isSame = !found.hasFailed && hash(found.bytes) == line[..<end]
       if !isSame { failures += 1 }
       if !options.has("s") { system.print("\(file): \(isSame ? "OK" : "FAILED")") }
     }
@@ -37,14 +37,13 @@ struct Checksum: Command {
     return failures > 0 ? 1 : texts.status
   }
 
-  private func hash(_ text: String) -> String {
-    let bytes = text.fileBytes
+  private func hash(_ bytes: Bytes) -> String {
     let hash =
       switch name {
       case "md5sum": MD5.hash(bytes)
       case "sha1sum": SHA1.bytes(of: bytes)
       default: SHA256.bytes(of: bytes)
       }
-    return hash.map { String($0, radix: 16).leftPadded(to: 2, with: "0") }.joined()
+    return hash.hex
   }
 }

@@ -1,12 +1,13 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `column -t`: aligns fields in a table.
 struct Column: Command {
   let name = "column"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "t", values: "so",

@@ -1,5 +1,6 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `cut`: selects fields or characters from each line.
 struct Cut: IncrementalCommand {
@@ -16,7 +17,7 @@ struct Cut: IncrementalCommand {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.checked(parse(arguments), of: name)
     guard let list = options["f"] ?? options["c"] ?? options["b"] else {
@@ -40,12 +41,11 @@ struct Cut: IncrementalCommand {
     for line in texts.lines {
       try system.spend(line.utf8.count * (8 + ranges.count) / 64)
       guard options["f"] != nil else {
-        var kept = String.UnicodeScalarView()
-        for (index, scalar) in line.unicodeScalars.enumerated()
-        where ranges.contains(where: { $0.contains(index + 1) }) != isComplement {
-          kept.append(scalar)
+        // In GNU cut and BusyBox, -c counts bytes too.
+        let kept = line.bytes.enumerated().filter { index, _ in
+          ranges.contains { $0.contains(index + 1) } != isComplement
         }
-        system.print(String(kept))
+        system.write(kept.map(\.element) + [10])
         continue
       }
       let fields = line.unicodeScalars.split(separator: separator, omittingEmptySubsequences: false)
@@ -88,5 +88,5 @@ struct Cut: IncrementalCommand {
     return ranges
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? { .wantsMore }
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? { .wantsMore }
 }

@@ -6,7 +6,7 @@ import Tree
 struct Diff: Command {
   let name = "diff"
 
-  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "uqNbBwir", values: "U",
       long: ["unified": "u", "brief": "q", "new-file": "N"], status: 2, ignored: "NbBwir")
@@ -15,12 +15,19 @@ struct Diff: Command {
     }
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
     guard !texts.hasFailed else { return 2 }
-    let old = Lines.split(texts.all[0].text)
-    let new = Lines.split(texts.all[1].text)
+    let (first, second): (Bytes, Bytes) = (texts.all[0].bytes, texts.all[1].bytes)
+    if first == second { return 0 }
+    let names = options.operands
+    // GNU diff looks for a NUL in the first block of each file.
+    if (first.prefix(4_096) + second.prefix(4_096)).contains(0), !options.has("q") {
+      let subject: String = system.imageBase.isBusybox ? "Files" : "Binary files"
+      system.print("\(subject) \(names[0]) and \(names[1]) differ")
+      return 1
+    }
+    let old: [String] = Self.lines(of: first)
+    let new: [String] = Self.lines(of: second)
     let difference = LineDifference(old, new)
     try system.spend(difference.steps / 4)
-    if difference.changes.isEmpty { return 0 }
-    let names = options.operands
     if options.has("q") {
       system.print("Files \(names[0]) and \(names[1]) differ")
     } else if options.has("u") || options.has("U") || system.imageBase.isBusybox {
@@ -30,6 +37,13 @@ struct Diff: Command {
       for hunk in difference.changes { printNormal(hunk, old, new, &system) }
     }
     return 1
+  }
+
+  /// A last line without a newline carries diff's remark, so it differs from the same line with one.
+  private static func lines(of bytes: Bytes) -> [String] {
+    bytes.lines.map {
+      $0.last == 10 ? $0.dropLast().text : $0.text + "\n\\ No newline at end of file"
+    }
   }
 
   private func printNormal(

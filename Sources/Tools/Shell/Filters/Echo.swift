@@ -1,11 +1,12 @@
 import Cluster
+import Tree
 
 /// `echo`, as in bash, BusyBox or dash.
 struct Echo: Command {
   let name = "echo"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var words = arguments[...]
     var endsLine = true
@@ -45,7 +46,7 @@ enum Escapes {
   /// - Parameter octalNeedsZero: true for echo's `\0NNN`, and false for printf's `\NNN`.
   static func decode(_ text: String, octalNeedsZero: Bool) -> (text: String, isCut: Bool) {
     var bytes: [UInt8] = []
-    let source = Array(text.utf8)
+    let source = text.bytes
     var index = 0
     while index < source.count {
       guard source[index] == UInt8(ascii: "\\"), index + 1 < source.count else {
@@ -66,7 +67,7 @@ enum Escapes {
       case UInt8(ascii: "e"): bytes.append(27)
       case UInt8(ascii: "\\"): bytes.append(letter)
       case UInt8(ascii: "\""): bytes.append(letter)
-      case UInt8(ascii: "c"): return (String(decoding: bytes, as: UTF8.self), true)
+      case UInt8(ascii: "c"): return (bytes.text, true)
       case UInt8(ascii: "x"):
         guard let value = number(source, &index, radix: 16, digits: 2) else {
           bytes += [UInt8(ascii: "\\"), letter]
@@ -80,7 +81,7 @@ enum Escapes {
       default: bytes += [UInt8(ascii: "\\"), letter]
       }
     }
-    return (String(decoding: bytes, as: UTF8.self), false)
+    return (bytes.text, false)
   }
 
   private static func number(

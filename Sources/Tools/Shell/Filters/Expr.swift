@@ -8,7 +8,7 @@ struct Expr: Command {
   let name = "expr"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard !arguments.isEmpty else {
       throw .exit(

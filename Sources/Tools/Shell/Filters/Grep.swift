@@ -2,6 +2,7 @@ import Cluster
 import Files
 import Getopt
 import Patterns
+import Tree
 
 /// `grep`, `egrep` and `fgrep`: print the lines that match a pattern (GNU grep 3.8).
 struct Grep: IncrementalCommand {
@@ -65,7 +66,7 @@ struct Grep: IncrementalCommand {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.checked(parse(arguments), of: name, status: 2, ignored: "z")
     var operands = options.operands
@@ -93,10 +94,11 @@ struct Grep: IncrementalCommand {
     let texts = try tree.texts(files, input: input, &system)
     let isNamed = options.has("H") || hasSeveral && !options.has("h")
     var hasMatch = false
-    for (file, text) in texts.all {
+    for (file, bytes) in texts.all {
       let label = file == "-" ? "(standard input)" : file
       let found = try report(
-        Lines.split(text), search, options, isNamed ? label : "", label, followsMatch: hasMatch,
+        Lines.split(bytes.text), search, options, isNamed ? label : "", label,
+        followsMatch: hasMatch,
         &system)
       hasMatch = hasMatch || found
     }
@@ -225,7 +227,7 @@ struct Grep: IncrementalCommand {
     }
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? {
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? {
     guard let options = parse(arguments).valid, !options.has("c"), !options.has("L") else {
       return nil
     }

@@ -2,6 +2,7 @@ import Cluster
 import Files
 import Getopt
 import Simulation
+import Tree
 
 /// `head`: prints the first lines or bytes of files (GNU coreutils 9.1).
 struct Head: IncrementalCommand {
@@ -14,7 +15,7 @@ struct Head: IncrementalCommand {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.checked(parse(arguments), of: name)
     let count = try LineCount(
@@ -22,33 +23,31 @@ struct Head: IncrementalCommand {
     if options.has("c"), count.sign != "-", options.operands.count == 1,
       system.isEndlessDevice(options.operands[0])
     {
-      system.print(
-        try system.read(device: options.operands[0], count: count.number), terminator: "")
+      system.write(try system.read(device: options.operands[0], count: count.number))
       return 0
     }
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
-    for (index, (file, text)) in texts.all.enumerated() {
+    for (index, (file, bytes)) in texts.all.enumerated() {
       if texts.all.count > 1 || options.has("v"), !options.has("q") {
         system.print((index > 0 ? "\n" : "") + "==> \(file == "-" ? "standard input" : file) <==")
       }
-      let bytes: String.UTF8View = text.utf8
       guard count.sign == "-" else {
-        let part =
+        let part: ArraySlice<UInt8> =
           options.has("c") ? bytes.prefix(count.number) : Self.lines(count.number, of: bytes)
-        system.noteEarlyExit(isReached: part.endIndex < bytes.endIndex)
-        system.print(String(decoding: part, as: UTF8.self), terminator: "")
+        system.noteEarlyExit(isReached: part.count < bytes.count)
+        system.write(Bytes(part))
         continue
       }
       if options.has("c") {
-        system.print(String(decoding: bytes.dropLast(count.number), as: UTF8.self), terminator: "")
+        system.write(bytes.dropLast(count.number))
       } else {
-        system.print(LineCount.pieces(text).dropLast(count.number).joined(), terminator: "")
+        system.write(Bytes(bytes.lines.dropLast(count.number).joined()))
       }
     }
     return texts.status
   }
 
-  private static func lines(_ count: Int, of bytes: String.UTF8View) -> Substring.UTF8View {
+  private static func lines(_ count: Int, of bytes: Bytes) -> ArraySlice<UInt8> {
     var remaining: Int = count
     return bytes.prefix { byte in
       if remaining == 0 { return false }
@@ -57,11 +56,11 @@ struct Head: IncrementalCommand {
     }
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? {
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? {
     guard let options = parse(arguments).valid, options.operands.isEmpty, !options.has("c"),
       let count = try? LineCount(options["n"] ?? "10", of: name, isBytes: false), count.sign != "-"
     else { return nil }
-    return Lines.split(input).count >= count.number ? .done : .wantsMore
+    return input.lines.count >= count.number ? .done : .wantsMore
   }
 }
 

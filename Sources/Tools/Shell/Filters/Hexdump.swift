@@ -1,5 +1,6 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `xxd`, `hexdump -C` and `hd`: print bytes in hexadecimal.
 struct Hexdump: Command {
@@ -8,12 +9,12 @@ struct Hexdump: Command {
   static let all: [any Command] = ["xxd", "hexdump", "hd"].map { Hexdump(name: $0) }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: name == "xxd" ? "pu" : "Cv", values: "nls", ignored: "su")
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
-    var bytes = Array(texts.joined.utf8)
+    var bytes = texts.bytes
     if let limit = try options.number(name == "xxd" ? "l" : "n") {
       bytes = Array(bytes.prefix(max(0, limit)))
     }

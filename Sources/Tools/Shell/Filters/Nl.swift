@@ -1,12 +1,13 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `nl`: numbers lines.
 struct Nl: IncrementalCommand {
   let name = "nl"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(arguments, of: name, flags: "", values: "bwsnv", ignored: "n")
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
@@ -33,5 +34,5 @@ struct Nl: IncrementalCommand {
     return texts.status
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? { .wantsMore }
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? { .wantsMore }
 }

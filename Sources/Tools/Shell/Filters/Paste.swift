@@ -1,18 +1,19 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `paste`: joins corresponding lines of several files, or with `-s` all lines of each file.
 struct Paste: Command {
   let name = "paste"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "s", values: "d", long: ["serial": "s", "delimiters": "d"])
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
     let delimiter = (options["d"] ?? "\t").replacing("\\n", with: "\n")
-    let columns = texts.all.map { Lines.split($0.text) }
+    let columns = texts.all.map { Lines.split($0.bytes.text) }
     if options.has("s") {
       for lines in columns { system.print(lines.joined(separator: delimiter)) }
       return texts.status

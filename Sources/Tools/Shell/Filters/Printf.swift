@@ -14,7 +14,7 @@ struct Printf: Command {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var rest = arguments[...]
     if rest.first == "-v", system.dialect == .bash {
@@ -167,9 +167,9 @@ struct Printf: Command {
   ) -> String? {
     let word = word ?? ""
     switch letter {
-    case "s": return precision.map { String(word.unicodeScalars.prefix($0)) } ?? word
+    case "s": return precision.map { word.bytes.prefix($0).text } ?? word
     case "b": return Escapes.decode(word, octalNeedsZero: true).text
-    case "c": return String(word.prefix(1))
+    case "c": return word.bytes.prefix(1).text
     case "q": return shellQuoted(word)
     case "d", "i", "u", "x", "X", "o":
       let value = integer(word)

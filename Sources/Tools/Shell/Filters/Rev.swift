@@ -1,11 +1,12 @@
 import Cluster
+import Tree
 
 /// `rev`: reverses the characters of each line.
 struct Rev: IncrementalCommand {
   let name = "rev"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let texts = try FilterInput(arguments, input: input, of: name, &system)
     for line in texts.lines {
@@ -15,5 +16,5 @@ struct Rev: IncrementalCommand {
     return texts.status
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? { .wantsMore }
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? { .wantsMore }
 }

@@ -2,6 +2,7 @@ import Cluster
 import Files
 import Getopt
 import Patterns
+import Tree
 
 /// The files that grep searches. On the real disk, `-r` reads only the files that contain a match.
 struct SearchedTree {
@@ -56,7 +57,7 @@ struct SearchedTree {
       try system.walking(root, for: .copying) { system throws(Halt) in
         try system.prefetch(pathsToRead)
         for path in pathsToRead {
-          let text: String? = if case .text(let text) = try system.find(path) { text } else { nil }
+          let text: String? = if let text = try system.find(path).text { text } else { nil }
           diskTexts[system.absolute(path)] = .some(text)
         }
       }
@@ -64,12 +65,12 @@ struct SearchedTree {
     return files
   }
 
-  func texts(_ files: [String], input: String, _ system: inout System) throws(Halt) -> FilterInput {
+  func texts(_ files: [String], input: Bytes, _ system: inout System) throws(Halt) -> FilterInput {
     if files.isEmpty { return try FilterInput([], input: input, of: name, &system) }
     var texts = FilterInput()
     for file in files {
       if let known = diskTexts[system.absolute(file)] {
-        if let known { texts.all.append((file, known)) }
+        if let known { texts.all.append((file, known.bytes)) }
         continue
       }
       let read = try FilterInput([file], input: input, of: name, &system)

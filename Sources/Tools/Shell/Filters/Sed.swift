@@ -1,6 +1,7 @@
 import Cluster
 import Getopt
 import Patterns
+import Tree
 
 /// `sed` (GNU sed 4.9), with every command except `l` and those that use files or run programs.
 struct Sed: IncrementalCommand {
@@ -15,7 +16,7 @@ struct Sed: IncrementalCommand {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let (words, backup) = Self.separatingBackup(arguments)
     let options = try system.checked(parse(words), of: name)
@@ -37,13 +38,13 @@ struct Sed: IncrementalCommand {
     let texts = try FilterInput(operands, input: input, of: name, &system)
     var status = texts.hasFailed ? Int32(2) : 0
     let isSeparate: Bool = options.has("i") || options.has("s")
-    let streams: [[(name: String, text: String)]] =
+    let streams: [[(name: String, bytes: Bytes)]] =
       isSeparate ? texts.all.map { [$0] } : [texts.all]
     for files in streams {
-      guard let (file, text) = files.last else { continue }
+      guard let (file, bytes) = files.last else { continue }
       var run = SedInterpreter(
-        commands, files.flatMap { Lines.split($0.text) }, isSilent: isSilent, system.effort)
-      if let code = run.run(endsInNewline: text.isEmpty || text.utf8.last == 10) { status = code }
+        commands, files.flatMap { Lines.split($0.bytes.text) }, isSilent: isSilent, system.effort)
+      if let code = run.run(endsInNewline: bytes.isEmpty || bytes.last == 10) { status = code }
       if commands.contains(where: \.quits) { system.noteEarlyExit(isReached: run.hasUnreadLines) }
       system.effort = run.effort
       try system.checkEffort()
@@ -52,7 +53,7 @@ struct Sed: IncrementalCommand {
         continue
       }
       try system.copyUp(file)
-      if let backup { system.writeFile(file + backup, text) }
+      if let backup { system.writeFile(file + backup, bytes) }
       system.writeFile(file, run.output)
     }
     return status
@@ -71,7 +72,7 @@ struct Sed: IncrementalCommand {
     return (words, suffix)
   }
 
-  func progress(_ arguments: [String], input: String) -> FilterProgress? {
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? {
     guard let options = parse(arguments).valid, !options.has("i"), !options.has("f") else {
       return nil
     }

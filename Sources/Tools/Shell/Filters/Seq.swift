@@ -1,11 +1,12 @@
 import Cluster
+import Tree
 
 /// `seq`: prints a sequence of integers.
 struct Seq: Command {
   let name = "seq"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var separator = "\n"
     var isPadded = false

@@ -2,13 +2,14 @@ import Cluster
 import Getopt
 import Hashing
 import Simulation
+import Tree
 
 /// `shuf`: shuffles lines, arguments (`-e`) or a range of numbers (`-i 1-6`).
 struct Shuf: Command {
   let name = "shuf"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "e", values: "ni",

@@ -14,7 +14,7 @@ struct Sort: Command {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "nruhsfbcCdVgM", values: "kto",

@@ -1,16 +1,17 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `tee`: copies standard input to standard output and to files.
 struct Tee: Command {
   let name = "tee"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(arguments, of: name, flags: "ai", long: ["append": "a"])
     try system.readInputToEnd()
-    system.print(input, terminator: "")
+    system.write(input)
     var status: Int32 = 0
     for file in options.operands {
       if file == "/dev/null" { continue }

@@ -1,4 +1,5 @@
 import Cluster
+import Tree
 
 /// `tput`. Accepts the color and style capabilities that scripts use, and prints nothing for them.
 struct Tput: ImageSpecificCommand {
@@ -10,7 +11,7 @@ struct Tput: ImageSpecificCommand {
 
   func isPresent(_ system: inout System) -> Bool { !system.imageBase.isBusybox }
 
-  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     guard let capability = arguments.first, Self.styles.contains(capability[...]) else {
       throw system.unsimulated((["tput"] + arguments.prefix(1)).joined(separator: " "))
     }

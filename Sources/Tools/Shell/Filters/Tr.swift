@@ -1,13 +1,14 @@
 import Cluster
 import Getopt
 import Patterns
+import Tree
 
-/// `tr`: translates characters.
+/// `tr`: translates bytes, even inside a character, as GNU tr and BusyBox do.
 struct Tr: IncrementalCommand {
   let name = "tr"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     // Options end at the first operand, so the second set may start with a dash.
     var arguments: [String] = arguments
@@ -21,7 +22,7 @@ struct Tr: IncrementalCommand {
       long: ["delete": "d", "squeeze-repeats": "s", "complement": "c"])
     guard let first = options.operands.first else { throw .exit(1, "tr: missing operand") }
     let isComplement = options.has("c") || options.has("C")
-    let from: [Unicode.Scalar] = try Self.letters(first, &system)
+    let from: Bytes = try Self.letters(first, &system)
     let second = options.operands.dropFirst().first
     guard options.has("d") || options.has("s") || second != nil else {
       throw .exit(
@@ -29,65 +30,55 @@ struct Tr: IncrementalCommand {
         "tr: missing operand after ‘\(first)’\nTwo strings must be given when translating.\nTry 'tr --help' for more information."
       )
     }
-    let to: [Unicode.Scalar] = try Self.letters(second ?? "", &system)
-    var squeezed: [Unicode.Scalar] = []
+    let to: Bytes = try Self.letters(second ?? "", &system)
+    var squeezed: Bytes = []
     if options.has("s") { squeezed = second == nil ? from : to }
     let squeezesComplement = second == nil && isComplement
     try system.readInputToEnd()
-    try system.spend(input.utf8.count / 64 * (8 + from.count + to.count))
-    var result = String.UnicodeScalarView()
-    for scalar in input.unicodeScalars {
-      let index = from.lastIndex(of: scalar)
-      let isChosen = (index != nil) != isComplement
-      var letter = scalar
-      if isChosen {
-        if options.has("d") { continue }
-        if let last = to.last {
-          letter = isComplement ? last : index.map { $0 < to.count ? to[$0] : last } ?? last
-        }
-      }
-      if options.has("s"), result.last == letter, squeezed.contains(letter) != squeezesComplement {
+    try system.spend(input.count / 8)
+    // What each byte becomes; nil if it is deleted.
+    let table: [UInt8?] = (UInt8.min...UInt8.max).map { byte in
+      let index: Int? = from.lastIndex(of: byte)
+      guard (index != nil) != isComplement else { return byte }
+      if options.has("d") { return nil }
+      guard let index, index < to.count else { return to.last ?? byte }
+      return to[index]
+    }
+    let squeezes: Bool = options.has("s")
+    var result: Bytes = []
+    for byte in input {
+      guard let letter = table[Int(byte)] else { continue }
+      if squeezes, result.last == letter, squeezed.contains(letter) != squeezesComplement {
         continue
       }
       result.append(letter)
     }
-    system.print(String(result), terminator: "")
+    system.write(result)
     return 0
   }
 
   /// Expands a set with ranges (`a-z`), classes (`[:upper:]`) and escapes (`\n`).
-  private static func letters(_ text: String, _ system: inout System) throws(Halt) -> [Unicode
-    .Scalar]
-  {
-    var scalars: [Unicode.Scalar] = []
-    let source = Array(Escapes.decode(text, octalNeedsZero: false).text.unicodeScalars)
-    var index = 0
-    while index < source.count {
-      if source[index] == "[", index + 1 < source.count, source[index + 1] == ":",
-        let end = source[(index + 2)...].firstIndex(of: ":"), end + 1 < source.count,
-        source[end + 1] == "]",
-        let ranges = CharacterClass.named(
-          String(scalars: source[(index + 2)..<end]))
+  private static func letters(_ text: String, _ system: inout System) throws(Halt) -> Bytes {
+    var letters: Bytes = []
+    var rest: ArraySlice<UInt8> = Escapes.decode(text, octalNeedsZero: false).text.bytes[...]
+    try system.spend(rest.count * 64)
+    while let first = rest.first {
+      let name: ArraySlice<UInt8> = rest.dropFirst(2).prefix(8).prefix { $0 != UInt8(ascii: ":") }
+      if rest.starts(with: "[:\(name.text):]".bytes), let ranges = CharacterClass.named(name.text) {
+        letters += (0..<128).filter { byte in ranges.contains { $0.contains(Unicode.Scalar(byte)) }
+        }
+        rest.removeFirst(name.count + 4)
+      } else if rest.dropFirst().first == UInt8(ascii: "-"), let last = rest.dropFirst(2).first,
+        first <= last
       {
-        for range in ranges { scalars += Self.all(range) }
-        index = end + 2
-      } else if index + 2 < source.count, source[index + 1] == "-",
-        source[index] <= source[index + 2]
-      {
-        try system.spend(bytes: Int(source[index + 2].value - source[index].value) * 4)
-        scalars += all(source[index]...source[index + 2])
-        index += 3
+        letters += first...last
+        rest.removeFirst(3)
       } else {
-        scalars.append(source[index])
-        index += 1
+        letters.append(rest.removeFirst())
       }
     }
-    return scalars
+    return letters
   }
 
-  private static func all(_ range: ClosedRange<Unicode.Scalar>) -> [Unicode.Scalar] {
-    (range.lowerBound.value...range.upperBound.value).compactMap(Unicode.Scalar.init)
-  }
-
-  func progress(_ arguments: [String], input: String) -> FilterProgress? { .wantsMore }
+  func progress(_ arguments: [String], input: Bytes) -> FilterProgress? { .wantsMore }
 }

@@ -1,12 +1,13 @@
 import Cluster
 import Simulation
+import Tree
 
 /// `yes`: repeats a line, and exits as if its reader had closed the pipe.
 struct Yes: Command {
   let name = "yes"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let text = arguments.isEmpty ? "y" : arguments.joined(separator: " ")
     if system.outputSink == .nowhere || system.isUnattended && system.outputSink == .screen(.output)
@@ -18,7 +19,7 @@ struct Yes: Command {
     let line: String = text + "\n"
     return try system.print(
       endless: EndlessText(from: name) { size, _ in
-        String(repeating: line, count: size / line.utf8.count + 1)
+        String(repeating: line, count: size / line.bytes.count + 1).bytes
       })
   }
 }

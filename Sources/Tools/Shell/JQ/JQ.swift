@@ -23,7 +23,7 @@ struct JQ: Command {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try options(arguments, &system)
     // Without a filter, jq formats its input, unless both input and output are the terminal.
@@ -44,7 +44,7 @@ struct JQ: Command {
     var last: Datum?
     var inputs = [(value: Datum.null, location: "<unknown>")]
     var problem = nil as String?
-    if !options.isWithoutInput { (inputs, problem) = Self.documents(texts.joined) }
+    if !options.isWithoutInput { (inputs, problem) = Self.documents(texts.text) }
     if options.isSlurping {
       inputs = [(.array(inputs.map(\.value)), inputs.last?.location ?? "<stdin>:0")]
     }

@@ -13,12 +13,12 @@ enum JQFormat {
       }
       let cells = try items.map { item throws(JQFailure) in try cell(item, name) }
       return cells.joined(separator: name == "csv" ? "," : "\t")
-    case "base64": return Base64.encoded(value.text.utf8)
+    case "base64": return Base64.encoded(value.text.bytes)
     case "base64d":
       guard let bytes = Base64.decoded(value.text.paddedForBase64) else {
         throw .message("\(value.kind) (\(value.brief)) is not valid base64 data")
       }
-      return String(decoding: bytes, as: UTF8.self)
+      return bytes.text
     case "sh":
       let items: [Datum] = if case .array(let items) = value { items } else { [value] }
       return items.map { item in

@@ -8,7 +8,7 @@ struct YQ: Command {
   let name = "yq"
   let isInContainers = false
 
-  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     let options = try system.options(arguments, of: name, flags: "CMNPeinr", values: "Iop")
     var files: [String] = Array(options.operands.drop(while: ["e", "eval"].contains))
     let expression: String = try isExpression(files.first, &system) ? files.removeFirst() : "."
@@ -33,8 +33,8 @@ struct YQ: Command {
       ? FilterInput() : try FilterInput(files, input: input, of: name, &system)
     if texts.hasFailed { return 1 }
     var documents: [Datum] = []
-    for (file, text) in texts.all {
-      do { documents += try Datum.documents(yaml: text) } catch {
+    for (file, bytes) in texts.all {
+      do { documents += try Datum.documents(yaml: bytes.text) } catch {
         throw .exit(1, "Error: bad file '\(file)': \(error)")
       }
     }
@@ -53,8 +53,8 @@ struct YQ: Command {
     // The real yq preserves comments and styles, so add a note if the input has any that were lost.
     if !isJSON, results.joined().contains(where: \.isCollection),
       indent != 2
-        || (!options.has("P") || texts.joined.contains("#"))
-          && significant(texts.joined) != significant(documents.map(\.yaml).joined())
+        || (!options.has("P") || texts.text.contains("#"))
+          && significant(texts.text) != significant(documents.map(\.yaml).joined())
     {
       system.note("comments and styles in yq")
     }

@@ -17,16 +17,17 @@ struct OpenSSL: Command {
   func words(after path: [String]) -> [String] { path.isEmpty ? Self.commands : [] }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let words = Array(arguments.dropFirst())
     switch arguments.first ?? "help" {
     case "genrsa", "genpkey":
       return try OpenSSLKeyGeneration(arguments[0], words, &system).run(&system)
-    case "req": return try OpenSSLReq(words, input, &system).run(&system)
-    case "x509": return try OpenSSLX509(words, input, &system).run(&system)
-    case "verify": return try OpenSSLVerify(words, input, &system).run(&system)
-    case "rsa", "pkey": return try OpenSSLPkey(arguments[0], words, input, &system).run(&system)
+    case "req": return try OpenSSLReq(words, input.text, &system).run(&system)
+    case "x509": return try OpenSSLX509(words, input.text, &system).run(&system)
+    case "verify": return try OpenSSLVerify(words, input.text, &system).run(&system)
+    case "rsa", "pkey":
+      return try OpenSSLPkey(arguments[0], words, input.text, &system).run(&system)
     case "dgst", "sha256": return try digest(words, input, &system)
     case "rand": return try random(words, &system)
     case "s_client": return try connect(words, input, &system)
@@ -48,7 +49,7 @@ struct OpenSSL: Command {
   }
 
   /// `dgst` with its default algorithm, SHA-256.
-  private func digest(_ words: [String], _ input: String, _ system: inout System) throws(Halt)
+  private func digest(_ words: [String], _ input: Bytes, _ system: inout System) throws(Halt)
     -> Int32
   {
     if words.contains(where: { $0.hasPrefix("-") && !["-sha256", "-hex"].contains($0) }) {
@@ -56,9 +57,8 @@ struct OpenSSL: Command {
     }
     let files: [String] = words.filter { !$0.hasPrefix("-") }
     let texts = try FilterInput(files, input: input, of: "dgst", &system)
-    for (file, text) in texts.all {
-      let hash: String = CertificateText.digits(
-        SHA256.bytes(of: text.fileBytes), separator: "", uppercase: false)
+    for (file, bytes) in texts.all {
+      let hash: String = SHA256.bytes(of: bytes).hex
       system.print("SHA2-256(\(file == "-" ? "stdin" : file))= \(hash)")
     }
     return texts.status
@@ -74,7 +74,7 @@ struct OpenSSL: Command {
     while bytes.count < count { bytes += SHA256.bytes(of: seed + bytes.suffix(32)) }
     bytes = Array(bytes.prefix(count))
     guard options.has("hex") || options.has("base64") else {
-      throw system.unsimulated("openssl rand without -hex or -base64")
+      return try options.write(bytes.text, &system)
     }
     let text =
       options.has("hex")
@@ -85,7 +85,7 @@ struct OpenSSL: Command {
   /// `s_client`, which runs as a network tool. That tool cannot read files, so it receives the
   /// contents of `-CAfile` as an argument.
   private func connect(
-    _ words: [String], _ input: String, _ system: inout System
+    _ words: [String], _ input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var arguments = ["s_client"] + words
     if let index = arguments.firstIndex(of: "-CAfile"), index + 1 < arguments.count {
@@ -167,7 +167,7 @@ struct OpenSSLOptions {
   static func read(
     _ path: String, _ what: String, _ system: inout System
   ) throws(Halt) -> String {
-    if case .text(let text) = try system.find(path) { return text }
+    if let text = try system.find(path).text { return text }
     throw .exit(
       1,
       "Could not open file or uri for loading \(what) from \(path)\n"

@@ -90,6 +90,6 @@ struct OpenSSLPkey {
     if verb == "rsa" { system.printError("writing RSA key") }
     let bytes: [UInt8] = PEM.blocks(in: pem).first?.bytes ?? []
     return try options.write(
-      format == "DER" ? String(fileBytes: bytes) : pem, isSecret: isSecret, &system)
+      format == "DER" ? bytes.text : pem, isSecret: isSecret, &system)
   }
 }

@@ -16,7 +16,7 @@ struct OpenSSLVerify {
   func run(_ system: inout System) throws(Halt) -> Int32 {
     var anchors: [Certificate] = []
     if let file = options["CAfile"] {
-      guard case .text(let text) = try system.find(file), let found = Certificate.all(in: text),
+      guard let text = try system.find(file).text, let found = Certificate.all(in: text),
         !found.isEmpty
       else { throw .exit(1, "Error loading file \(file)") }
       anchors = found

@@ -10,7 +10,7 @@ struct SSHKeygen: Command {
   let name = "ssh-keygen"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "q", values: "tbfNCm", ignored: "m")

@@ -6,7 +6,7 @@ struct GPG: Command {
   let name: String = "gpg"
   let isInContainers: Bool = false
 
-  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     var source: String?
     var output: String?
     var words: ArraySlice<String> = arguments[...]
@@ -21,9 +21,9 @@ struct GPG: Command {
     guard arguments.contains("--dearmor") || arguments.contains("--dearmour") else {
       throw system.unsimulated("gpg without --dearmor", status: 2)
     }
-    let key: String = try Self.dearmor(source == nil ? input : read(source ?? "", &system))
+    let key: Bytes = try Self.dearmor(source == nil ? input.text : read(source ?? "", &system))
     guard let path = output ?? source.map({ $0 + ".gpg" }), path != "-" else {
-      system.print(key, terminator: "")
+      system.write(key)
       return 0
     }
     if system.simulatedFile(path)?.isFile == true, !arguments.contains("--yes") {
@@ -37,7 +37,7 @@ struct GPG: Command {
   }
 
   private func read(_ path: String, _ system: inout System) throws(Halt) -> String {
-    guard case .text(let text) = try system.find(path) else {
+    guard let text = try system.find(path).text else {
       system.printError("gpg: can't open '\(path)': No such file or directory")
       throw Self.failure("No such file or directory")
     }
@@ -45,7 +45,7 @@ struct GPG: Command {
   }
 
   /// The Base64 lines lie between a blank line and the checksum or the last line (RFC 9580, section 6.2).
-  private static func dearmor(_ text: String) throws(Halt) -> String {
+  private static func dearmor(_ text: String) throws(Halt) -> Bytes {
     let body = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
       .drop { !$0.hasPrefix("-----BEGIN PGP ") }
       .drop { !$0.isEmpty }
@@ -53,7 +53,7 @@ struct GPG: Command {
     guard let bytes = Base64.decoded(body.joined()), !bytes.isEmpty else {
       throw .exit(2, "gpg: no valid OpenPGP data found.")
     }
-    return String(decoding: bytes, as: UTF8.self)
+    return bytes
   }
 
   private static func failure(_ reason: String) -> Halt {

@@ -8,7 +8,7 @@ struct KubeletVersion: Command {
   let isInContainers = false
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let packages = try system.requiredPackages(for: name)
     guard arguments == ["--version"] else {

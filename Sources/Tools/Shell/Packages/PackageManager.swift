@@ -3,6 +3,7 @@ import Files
 import Getopt
 import Messages
 import Servers
+import Tree
 
 /// `apt-get`, `apt` and `apk`, which install the programs that small images lack (`SystemPackage`,
 /// `ServerPackage`). Any other real package installs a placeholder that cannot run, with a note.
@@ -42,7 +43,7 @@ struct PackageManager: ImageSpecificCommand {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let isAlpine = system.imageBase == .alpine
     guard isAlpine == (name == "apk"), system.imageBase != .busybox else {
@@ -115,7 +116,7 @@ struct PackageManager: ImageSpecificCommand {
       }
       let plain = names.map { String($0.prefix { !"=<>~@".contains($0) }) }
       return try install(
-        plain, answer: Self.assumesYes(arguments, &system) ? "y" : input, arguments, isAlpine,
+        plain, answer: Self.assumesYes(arguments, &system) ? "y" : input.text, arguments, isAlpine,
         &system)
     // Every package is up to date, and the images keep no downloaded packages.
     case "upgrade", "dist-upgrade", "full-upgrade", "clean", "autoclean", "cache":

@@ -7,7 +7,7 @@ struct PackageMarks: Command {
   let isInContainers = false
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var packages = try system.requiredPackages(for: name)
     switch arguments.first {

@@ -1,11 +1,12 @@
 import Cluster
+import Tree
 
 /// The installer in the `calico/cni` image. It writes the CNI configuration to the node.
 struct CalicoInstaller: Command {
   let name = "/opt/cni/bin/install"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let variables = system.session.variables
     let file = variables["CNI_CONF_NAME"] ?? "10-calico.conflist"
@@ -29,7 +30,7 @@ struct CalicoCheck: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard system.isInImage(of: "calico/") else {
       throw .exit(127, "sh: \(name): not found")

@@ -13,7 +13,7 @@ struct Crictl: Command {
   let isInContainers = false
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     guard case .host = system.context.place else {
       throw .exit(

@@ -1,12 +1,13 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `free` (procps): prints a machine's memory usage.
 struct Free: Command {
   let name = "free"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "bkmghtw", long: ["human": "h", "mebi": "m", "gibi": "g"],

@@ -9,7 +9,7 @@ struct Journalctl: Command {
   let isInContainers = false
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     for (flag, boot) in zip(arguments, arguments.dropFirst())
     where flag == "-b" && Int(boot) ?? 0 != 0 {

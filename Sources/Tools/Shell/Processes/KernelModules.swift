@@ -1,5 +1,6 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `lsmod`, `modprobe` and `rmmod`. Each machine keeps the list of its loaded modules in a file.
 struct KernelModules: Command {
@@ -51,7 +52,7 @@ struct KernelModules: Command {
     (builtIn + loadable).first { $0.name == name }
   }
 
-  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     var loaded: [Module] =
       system.worldFile(Self.path).map { Lines.split($0).compactMap(Self.module) } ?? Self.builtIn
     if name == "lsmod" {

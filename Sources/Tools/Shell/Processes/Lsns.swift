@@ -1,6 +1,7 @@
 import Cluster
 import Getopt
 import Machines
+import Tree
 
 /// `lsns` (util-linux): lists each namespace with its number of processes and its first process.
 struct Lsns: Command {
@@ -8,7 +9,7 @@ struct Lsns: Command {
   let isInContainers = false
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if !system.networkNamespaceNames().isEmpty { system.report(NamespaceLimitations.identity) }
     let options = try system.options(

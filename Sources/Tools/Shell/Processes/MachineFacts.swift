@@ -18,7 +18,7 @@ struct MachineFact: Command {
     }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     if ["hostnamectl", "runc", "timedatectl"].contains(name) {
       let accepted = name.hasSuffix("ctl") ? [[], ["status"]] : [["--version"], ["-v"]]
@@ -111,7 +111,7 @@ struct Pidof: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var signal = "TERM"
     var programs: [String] = []

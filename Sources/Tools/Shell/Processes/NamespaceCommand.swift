@@ -1,5 +1,6 @@
 import Cluster
 import Files
+import Tree
 
 /// `ip [-all] netns exec`, which runs any program in a named network namespace.
 struct NamespaceCommand {
@@ -18,7 +19,7 @@ struct NamespaceCommand {
     operands = Array(words.dropFirst(2))
   }
 
-  func run(input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     if operands.isEmpty, !isForAll { throw .exit(1, "No netns name specified") }
     let command: [String] = isForAll ? operands : Array(operands.dropFirst())
     guard let program = command.first else { throw .exit(1, "No command specified") }
@@ -33,7 +34,7 @@ struct NamespaceCommand {
           255, "setting the network namespace \"\(name)\" failed: Operation not permitted")
       }
       let search: String = "command -v \(shellQuoted(program)) >/dev/null"
-      guard try Self.run(search, in: network, input: "", &system) == 0 else {
+      guard try Self.run(search, in: network, input: [], &system) == 0 else {
         system.report(MissingPrograms.limitation(onMachine: FilePath.programName(program)))
         throw .exit(1, "exec of \"\(program)\" failed: No such file or directory")
       }
@@ -45,7 +46,7 @@ struct NamespaceCommand {
   }
 
   /// Runs a line as a child process in the network namespace of the `Place` `network`.
-  static func run(_ line: String, in network: Place, input: String, _ system: inout System)
+  static func run(_ line: String, in network: Place, input: Bytes, _ system: inout System)
     throws(Halt) -> Int32
   {
     var context: ProcessContext = system.context

@@ -1,5 +1,6 @@
 import Cluster
 import Getopt
+import Tree
 
 /// `nsenter` (util-linux). With `-n`, the machine's own tools run in a container's network
 /// namespace. With `-m` or `-a`, the command runs in the container.
@@ -8,7 +9,7 @@ struct Nsenter: Command {
   let isInContainers = false
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let nsenterArguments = arguments.prefix { $0.hasPrefix("-") || Int($0) != nil }
     let words = arguments.dropFirst(nsenterArguments.count).map(shellQuoted)

@@ -1,13 +1,14 @@
 import Cluster
 import Getopt
 import Patterns
+import Tree
 
 /// `pgrep` finds processes by name or command line, and `pkill` sends them a signal.
 struct Pgrep: Command {
   let name: String
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var words = arguments[...]
     var signal = "TERM"

@@ -1,6 +1,7 @@
 import Cluster
 import Getopt
 import Simulation
+import Tree
 
 /// `ps` (procps 4). BusyBox's version always lists every process, and has a fixed format unless
 /// `-o` is given.
@@ -8,7 +9,7 @@ struct Ps: Command {
   let name = "ps"
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.checked(Self.options(arguments), of: name)
     let users = try AccountNames.users(&system)

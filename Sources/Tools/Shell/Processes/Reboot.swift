@@ -6,7 +6,7 @@ struct Reboot: Command {
   let name: String
   let isInContainers: Bool = false
 
-  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     let isImmediate: Bool =
       name == "reboot"
       ? arguments.allSatisfy(["now", "-f", "--force", "--no-wall"].contains)

@@ -1,5 +1,6 @@
 import Cluster
 import Simulation
+import Tree
 
 /// `stress`, which generates load for testing resource limits. It accepts the options of two
 /// images: `--vm 1 --vm-bytes 150M --cpu 1` for polinux/stress, and `-mem-total 150Mi -cpus 2` for
@@ -10,7 +11,7 @@ struct Stress: Command {
   let isInContainers = false
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     var cpu: Int64 = 0
     var workers: Int64 = 0

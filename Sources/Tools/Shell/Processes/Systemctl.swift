@@ -23,7 +23,7 @@ struct Systemctl: Command {
   }
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "alqVNf", values: "sptnS",
@@ -203,7 +203,7 @@ struct Systemctl: Command {
     let path = UnitFiles.path(of: unit.name)
     let paths = [path] + Self.dropInFiles(of: unit, &system)
     for (index, path) in paths.enumerated() {
-      guard case .text(let text) = try system.find(path) else { continue }
+      guard let text = try system.find(path).text else { continue }
       system.print((index == 0 ? "" : "\n") + "# \(path)\n" + text, terminator: "")
     }
   }
@@ -222,7 +222,7 @@ struct Systemctl: Command {
       FilePath.split($0).name > FilePath.split($1).name
     }
     for path in dropIns + [UnitFiles.path(of: unit.name)] {
-      if case .file(let file)? = system.simulatedFile(path), case .text(let text) = file.content,
+      if case .file(let file)? = system.simulatedFile(path), let text = file.content.storedText,
         let line = text.split(separator: "\n").last(where: { $0.hasPrefix(key) })
       {
         return String(line.dropFirst(key.count))
@@ -344,7 +344,7 @@ struct ServiceCommand: Command {
   let name: String = "service"
   let isInContainers: Bool = false
 
-  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     if arguments == ["--status-all"] {
       for unit in system.units() {
         system.print(" [ \(unit.isRunning ? "+" : "-") ]  \(unit.name)")

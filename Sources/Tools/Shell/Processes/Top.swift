@@ -1,6 +1,7 @@
 import Cluster
 import Getopt
 import Simulation
+import Tree
 
 /// `top`. It prints one screen, because each refresh would only repeat it.
 struct Top: Command {
@@ -10,7 +11,7 @@ struct Top: Command {
   private static let screenRows: Int = 20
 
   func run(
-    _ arguments: [String], input: String, _ system: inout System
+    _ arguments: [String], input: Bytes, _ system: inout System
   ) throws(Halt) -> Int32 {
     let options = try system.options(
       arguments, of: name, flags: "bcH", values: "ndopuw", ignored: "cHopu")

@@ -1,13 +1,14 @@
 import Cluster
 import Messages
 import Shell
+import Tree
 
 /// `docs TOPIC`. It is a program rather than a verb, so that it works in pipes, on nodes and in exams.
 struct Docs: TutorProgram {
   let name: String = TutorCommand.docs.name
   let isInContainers: Bool = false
 
-  func run(_ arguments: [String], input: String, _ system: inout System) throws(Halt) -> Int32 {
+  func run(_ arguments: [String], input: Bytes, _ system: inout System) throws(Halt) -> Int32 {
     let asksForHelp: Bool = arguments.contains("--help") || arguments.contains("-h")
     let topic: String = asksForHelp ? "" : String(arguments.joined(separator: " ").prefix(100))
     let page: String = try DocsRequest.page(on: topic, &system)

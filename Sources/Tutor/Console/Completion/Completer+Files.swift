@@ -21,7 +21,7 @@ extension Completer {
 
   /// A YAML file, unless reading it would add it to the transcript.
   func document(at path: String) -> Value? {
-    guard case .text(let text)? = node(at: path)?.content else { return nil }
+    guard let text = node(at: path)?.content.storedText else { return nil }
     return Console.shell.manifest(text).value
   }
 

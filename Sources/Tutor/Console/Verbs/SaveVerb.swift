@@ -24,7 +24,7 @@ struct SaveVerb: ConsoleVerb {
           "\(name) 不是在本会话中写的：如果有这个文件，它已经在磁盘上。")[console.language], exit: 1)
     }
     let target = arguments.last ?? name
-    console.queueWrite(out: target, text.fileBytes)
+    console.queueWrite(out: target, text.bytes)
     console.running.activity = .saving(Saving(name: name, target: target, text: text))
     return Outcome()
   }

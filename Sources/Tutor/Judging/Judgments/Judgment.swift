@@ -111,7 +111,7 @@ extension Check.Scene {
     var lines: [String] =
       console.world.shellSession(at: console.homePlace).folder == home ? [] : ["cd " + home]
     if case .node(let file)? = console.world.files[console.homeDisk, home + "/.kube/config"],
-      case .text(let text) = file.content, text.contains("namespace:")
+      let text = file.content.storedText, text.contains("namespace:")
     {
       lines.append("kubectl config set-context --current --namespace=default")
     }

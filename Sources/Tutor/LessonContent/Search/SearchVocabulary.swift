@@ -1,3 +1,5 @@
+import Hashing
+
 /// Turns English and Chinese text into search terms. A term is the hash of a word's stem, or of the
 /// canonical form of a listed synonym. Unlisted Chinese text becomes overlapping character pairs.
 ///
@@ -167,12 +169,7 @@ package struct SearchVocabulary: Sendable {
 
   /// FNV-1a. The lowest bit is left for marking character pairs.
   private static func hash(_ bytes: [UInt8], _ start: Int, _ end: Int) -> Term {
-    var hash: Term = 0xCBF2_9CE4_8422_2325
-    var index: Int = start
-    while index < end {
-      hash = (hash ^ Term(bytes[index])) &* 0x0100_0000_01B3
-      index += 1
-    }
+    let hash: Term = FNV.hash64(bytes[start..<end])
     return hash << 1
   }
 }

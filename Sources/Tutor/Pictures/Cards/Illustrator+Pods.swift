@@ -162,7 +162,7 @@ extension Illustrator {
     let isPublic: Bool = pod.spec.volumes.contains {
       $0.name == mount?.name && (!$0.configMap.isNull || $0.tree["downwardAPI"] != nil)
     }
-    if isPublic, case .text(let text) = file.node.content {
+    if isPublic, let text = file.node.content.storedText {
       return card.note(word, text.truncated(to: 24))
     }
     card.note(word, say("exists", "存在"), tone: .match)

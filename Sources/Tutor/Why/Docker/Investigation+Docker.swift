@@ -150,7 +150,7 @@ extension Investigation {
       case .file(let file) where !file.path.hasSuffix("/"):
         let path: String = FilePath.absolute(file.path, in: ShellSession.home)
         // A build or a mount lists a file without reading it. Keep the text if it is unchanged.
-        if case .text(let text)? = files[path],
+        if let text = files[path]?.storedText,
           file.deferred?.metadata.digest == SHA256.hex(of: text)
         {
           continue

@@ -265,7 +265,7 @@ extension Investigation {
   }
 
   func hasChanged(_ file: SourceFile, since copy: Value, in record: any Record) -> Bool {
-    file.text.map { (record is Object<Secret> ? Base64.encoded($0.fileBytes) : $0) != copy.string }
+    file.text.map { (record is Object<Secret> ? Base64.encoded($0.bytes) : $0) != copy.string }
       ?? false
   }
 

@@ -67,7 +67,7 @@ extension Investigation {
     let absolutePath: String = FilePath.absolute(path, in: source.folder)
     var text: String?
     if let node = world.fileView(at: source.place).node(at: absolutePath, world.files) {
-      if case .text(let written) = node.content { text = written }
+      if let written = node.content.storedText { text = written }
     } else if source.place == .workstation {
       let diskPath: String = World.diskPath(absolutePath)
       let injections = snapshot.timeline.branch.injections.prefix(

@@ -27,7 +27,7 @@ extension Investigation {
     let stale: Reason? = run.staleFile { path, place in
       // Never read a file that is only on the learner's real disk.
       guard let file = try? world.fileView(at: place).find(path, world.files, as: .root),
-        case .text(let text) = file.node.content
+        let text = file.node.content.storedText
       else { return nil }
       return text
     }

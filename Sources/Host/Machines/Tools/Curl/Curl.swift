@@ -156,7 +156,7 @@ struct Curl {
     lines = HTTPHead.defaults(lines, notIn: options.headers)
     lines += options.headers.filter { !$0.lowercased().hasPrefix("host:") && !$0.hasSuffix(":") }
     if let body {
-      lines.append("Content-Length: \(body.utf8.count)")
+      lines.append("Content-Length: \(body.bytes.count)")
       lines += HTTPHead.defaults(
         ["Content-Type: application/x-www-form-urlencoded"], notIn: options.headers)
     }
@@ -166,7 +166,7 @@ struct Curl {
     lines = ["\(method) \(parts.path) HTTP/\(isHTTP2 ? "2" : "1.1")", "Host: \(name)"] + lines
     guard isHTTP2 else {
       show(lines, &host)
-      return Array((HTTPHead(lines: lines).text + (body ?? "")).utf8)
+      return (HTTPHead(lines: lines).text + (body ?? "")).bytes
     }
     let head = [
       (":method", method), (":path", parts.path), (":scheme", parts.scheme), (":authority", name),
@@ -176,7 +176,7 @@ struct Curl {
     for (name, value) in fields { logVerbose("h2h3 [\(name): \(value)]", &host) }
     logVerbose("Using Stream ID: 1 (easy handle 0x55f7217a82b0)", &host)
     show(lines, &host)
-    return HTTP2Message(fields, body: Array((body ?? "").utf8)).bytes
+    return HTTP2Message(fields, body: (body ?? "").bytes).bytes
   }
 
   private func show(_ lines: [String], _ host: inout HostSystem) {
@@ -215,7 +215,7 @@ extension Curl {
   }
 
   static func authorization(_ user: String) -> String {
-    "Authorization: Basic " + Base64.encoded(Array(user.utf8))
+    "Authorization: Basic " + Base64.encoded(user.bytes)
   }
 
   static func split(_ url: String, keepsDots: Bool = false) -> Parts {

@@ -99,7 +99,7 @@ extension Curl {
       let body = HTTPRequest.chunks(bytes[end...], isPartial: true)?.data
     else { return }
     if streamed == nil, options.showsHead { host.print(head.text, terminator: "") }
-    host.print(String(decoding: body.dropFirst(streamed ?? 0), as: UTF8.self), terminator: "")
+    host.print(body.dropFirst(streamed ?? 0).text, terminator: "")
     streamed = body.count
   }
 
@@ -131,7 +131,7 @@ extension Curl {
     if options.output ?? "-" == "-", !head.isEmpty { host.print(head, terminator: "") }
     write(answer.head.text, to: options.headerFile, &host)
     write(cookies(in: answer), to: options.cookieJar, &host)
-    let text = String(decoding: answer.body, as: UTF8.self)
+    let text = answer.body.text
     if let output = options.output, output != "-" {
       if output != "/dev/null" {
         host.save(head + text, as: output)
@@ -139,9 +139,9 @@ extension Curl {
       }
     } else if !options.onlyHead {
       let rest = answer.body.dropFirst(answer.streamed ?? 0)
-      host.print(String(decoding: rest, as: UTF8.self), terminator: "")
+      host.print(rest.text, terminator: "")
     }
-    try writeOut(answer, size: text.utf8.count, &host)
+    try writeOut(answer, size: answer.body.count, &host)
     return 0
   }
 

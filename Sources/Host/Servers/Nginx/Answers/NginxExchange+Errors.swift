@@ -26,7 +26,7 @@ extension NginxExchange {
     if let title = Self.title(of: status) {
       let isBare = status == 201 || status == 204
       if !isBare {
-        page.body = Array(pageText(title).utf8)
+        page.body = pageText(title).bytes
         page.headers.add("Content-Type", "text/html")
       }
     }

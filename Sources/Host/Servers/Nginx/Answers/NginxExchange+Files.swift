@@ -162,13 +162,13 @@ extension NginxExchange {
     let all = files.list(folder).filter { !$0.hasPrefix(".") }
       .compactMap { name in files.entry(at: folder + "/" + name).map { (name, $0) } }
     let entries = all.filter(\.1.isFolder) + all.filter { !$0.1.isFolder }
-    var text = "<html>\r\n<head><title>Index of \(escaped(path))</title></head>\r\n<body>\r\n"
-    text += "<h1>Index of \(escaped(path))</h1><hr><pre><a href=\"../\">../</a>\r\n"
+    var text = "<html>\r\n<head><title>Index of \(path.htmlEscaped)</title></head>\r\n<body>\r\n"
+    text += "<h1>Index of \(path.htmlEscaped)</h1><hr><pre><a href=\"../\">../</a>\r\n"
     for (name, entry) in entries {
       let slash = entry.isFolder ? "/" : ""
       let length = name.utf8.count
       let shown = length > 50 ? String(name.prefix(47)) : name
-      text += "<a href=\"\(URLPath.encoded(name))\(slash)\">\(escaped(shown))"
+      text += "<a href=\"\(URLPath.encoded(name))\(slash)\">\(shown.htmlEscaped)"
       // nginx fits the name and its slash in a column of 50 bytes.
       if length > 50 { text += "..&gt;" }
       if length < 50 { text += slash }
@@ -179,14 +179,9 @@ extension NginxExchange {
       text += String(repeating: " ", count: max(0, 19 - size.count)) + size + "\r\n"
     }
     text += "</pre><hr></body>\r\n</html>\r\n"
-    var answer = HTTPResponse(200, body: Array(text.utf8))
+    var answer = HTTPResponse(200, body: text.bytes)
     answer.headers.add("Content-Type", "text/html")
     answer.headers.add("Transfer-Encoding", "chunked")
     return answer
-  }
-
-  private func escaped(_ text: String) -> String {
-    text.replacing("&", with: "&amp;").replacing("<", with: "&lt;").replacing(">", with: "&gt;")
-      .replacing("\"", with: "&quot;")
   }
 }

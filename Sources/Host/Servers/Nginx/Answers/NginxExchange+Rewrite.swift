@@ -68,7 +68,7 @@ extension NginxExchange {
     }
     if status == 444 { return .respond(HTTPResponse(444, reason: "")) }
     if body == nil, status >= 400 { return .status(status) }
-    var answer = HTTPResponse(status, body: Array((body ?? "").utf8))
+    var answer = HTTPResponse(status, body: (body ?? "").bytes)
     answer.headers.add("Content-Type", contentType(of: path))
     return .respond(answer)
   }

@@ -92,7 +92,7 @@ extension NginxExchange {
     case "request": "\(request.method) \(request.target) \(request.version)"
     case "request_method": request.method
     case "request_length": "\(request.bytes.count)"
-    case "request_body": String(decoding: request.body, as: UTF8.self)
+    case "request_body": request.body.text
     case "request_time": "0.000"
     case "request_id": requestID
     case "request_filename": filePath(of: path)

@@ -170,7 +170,7 @@ struct NginxMap: Sendable {
   /// matched.
   func value(of text: String) -> (String, captures: [String]) {
     if !shares.isEmpty {
-      let hash = MurmurHash.of(Array(text.utf8))
+      let hash = MurmurHash.of(text.bytes)
       return (shares.first { $0.end == 0 || hash < $0.end }?.value ?? "", [])
     }
     let key = text.lowercased()

@@ -27,7 +27,7 @@ struct NginxParser {
   mutating func parse(globals: String) throws(NginxProblem) -> [NginxDirective] {
     guard !globals.isEmpty else { return [] }
     let text = globals.contains(";") ? globals : globals + ";"
-    var reader = NginxReader(Array(text.utf8), file: Self.commandLine)
+    var reader = NginxReader(text.bytes, file: Self.commandLine)
     return try block(&reader, .main, isFile: true)
   }
 

@@ -32,7 +32,7 @@ struct ComposeLoader {
 
     init(reading path: String, _ system: inout System) throws(Halt) {
       switch try system.find(path) {
-      case .text(let text): try self.init(path: path, text: text, &system)
+      case .bytes(let bytes): try self.init(path: path, text: bytes.text, &system)
       case .folder: throw .failure("read \(path): is a directory")
       case .missing: throw .failure("open \(path): no such file or directory")
       }

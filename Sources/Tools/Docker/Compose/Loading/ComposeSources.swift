@@ -64,8 +64,9 @@ struct ComposeSources {
     for argument in paths {
       let path = try ComposeLoader.localPath(argument, in: current, &system)
       let problem = "compose file \(goQuoted(path)) is invalid: "
-      switch argument == "-" ? .text(input) : try system.find(path) {
-      case .text(let text):
+      switch argument == "-" ? FileLookup.bytes(input.bytes) : try system.find(path) {
+      case .bytes(let bytes):
+        let text: String = bytes.text
         files.append(
           try ComposeLoader.File(path: argument == "-" ? "-" : path, text: text, &system))
       case .folder: throw .failure(problem + "\(path) is a directory")
@@ -82,7 +83,7 @@ struct ComposeSources {
     func existing(_ names: [String], in directory: String) throws(Halt) -> [String] {
       var paths: [String] = []
       for path in names.map({ FilePath.absolute($0, in: directory) }) {
-        if case .text = try system.find(path) { paths.append(path) }
+        if case .bytes = try system.find(path) { paths.append(path) }
       }
       return paths
     }

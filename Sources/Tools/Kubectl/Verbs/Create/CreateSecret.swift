@@ -102,6 +102,6 @@ struct CreateRegistrySecret: Generator {
 extension Value {
   /// Builds a Secret's `data` map, with Base64-encoded values.
   static func secret(_ entries: [(key: String, text: String)]) -> Value {
-    .object(Fields(entries.map { ($0.key, .string(Base64.encoded($0.text.fileBytes))) }))
+    .object(Fields(entries.map { ($0.key, .string(Base64.encoded($0.text.bytes))) }))
   }
 }

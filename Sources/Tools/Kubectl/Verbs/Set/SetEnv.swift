@@ -52,7 +52,7 @@ struct SetEnv: Verb {
   /// The variables that `-e -` reads from standard input.
   private func piped(_ flags: ParsedFlags, _ kubectl: KubectlSession) -> [Value] {
     guard flags.list("env").contains("-") else { return [] }
-    return kubectl.input.replacingInvalidBytes.scannedLines.compactMap { line in
+    return kubectl.input.text.replacingInvalidBytes.scannedLines.compactMap { line in
       let parts = line.prefix { $0 != "#" }.split(
         separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       return parts.count == 2
@@ -181,7 +181,7 @@ struct SetEnv: Verb {
         .string
       let plain =
         plural == "secrets"
-        ? data.flatMap { Base64.decoded($0) }.map { String(decoding: $0, as: UTF8.self) } : data
+        ? data.flatMap { Base64.decoded($0) }.map { $0.text } : data
       return plain.map { "\(name)=\($0)" }
     }
     return nil

@@ -116,6 +116,27 @@ export function filePicker(receive, accept = ".csv,.tsv,.txt,text/csv") {
   return document.body.appendChild(picker);
 }
 
+/**
+ * The choice of an upload's encoding.
+ * @param {string} value empty for UTF-8
+ * @param {(encoding: string) => void} choose
+ */
+export function encodingChoice(value, choose) {
+  const encodings = [
+    ["", "UTF-8"],
+    ["gb18030", tr("GB18030 (Simplified Chinese)", "GB18030（简体中文）")],
+    ["big5", tr("Big5 (Traditional Chinese)", "Big5（繁体中文）")],
+    ["windows-1252", tr("Windows-1252 (Western European)", "Windows-1252（西欧）")],
+    ["windows-1250", tr("Windows-1250 (Central European)", "Windows-1250（中欧）")],
+    ["windows-1251", tr("Windows-1251 (Cyrillic)", "Windows-1251（西里尔文）")],
+    ["cp932", tr("Shift JIS (Japanese)", "Shift JIS（日文）")],
+    ["cp949", tr("EUC-KR (Korean)", "EUC-KR（韩文）")],
+  ];
+  const options = encodings.map(([name, label]) => el("option", { value: name, selected: name === value }, label));
+  const onchange = (/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value);
+  return el("label", { class: "encoding", "data-key": "encoding" }, tr("File encoding ", "文件编码 "), el("select", { onchange }, options));
+}
+
 /** @param {Element} container */
 export function focusProblem(container) {
   /** @type {HTMLElement | null} */

@@ -2,7 +2,7 @@ import { el, tr } from "../base.js";
 import { TutorStorage } from "../tutor/base.js";
 import {
   TIME_INPUT,
-  filePicker,
+  encodingChoice, filePicker,
   focusProblem,
   problemText,
   teacherButton,
@@ -41,6 +41,7 @@ export class AssignmentForm extends TeacherView {
       this.draw();
       if (file) this.upload(file);
     }, ".zip,application/zip");
+    this.encoding = "";
   }
 
   /** @param {{name: string, base64: string}} file */
@@ -51,7 +52,7 @@ export class AssignmentForm extends TeacherView {
       text: tr("Students see a lesson only once you assign it.", "布置为作业之后，学生才能看到这些课程。"),
       verb: tr("Upload", "上传"),
       action: "lessons",
-      request: () => file,
+      request: () => ({ ...file, encoding: this.encoding }),
       done: async () => {
         await this.refresh();
         const added = this.course?.choices.lesson.find(({ id }) => !known.has(id));
@@ -115,7 +116,12 @@ export class AssignmentForm extends TeacherView {
           ? this.select("lesson", tr("Lesson", "课程"), course.choices.lesson)
           : this.input("count", isExam ? tr("Tasks", "任务数") : tr("Questions", "题数"), standard(isExam ? tasks : questions)),
         mode === "lesson" &&
-          el("div", { class: "row upload" }, teacherButton("upload", tr("Upload a lesson (zip)", "上传课程（zip）"), () => this.picker.click())),
+          el(
+            "div",
+            { class: "row upload" },
+            teacherButton("upload", tr("Upload a lesson (zip)", "上传课程（zip）"), () => this.picker.click()),
+            encodingChoice(this.encoding, (encoding) => (this.encoding = encoding))
+          ),
         isExam &&
           this.input("minutes", tr("Minutes", "时长（分钟）"), standard(tr(`${minutesPerTask} for each task`, `每个任务 ${minutesPerTask} 分钟`))),
         mode !== "lesson" && this.topics(course.choices[mode])

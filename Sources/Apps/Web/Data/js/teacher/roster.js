@@ -1,5 +1,5 @@
 import { el, tr } from "../base.js";
-import { filePicker, problemText, teacherButton, teacherCard, teacherTable } from "./controls.js";
+import { encodingChoice, filePicker, problemText, teacherButton, teacherCard, teacherTable } from "./controls.js";
 import { ChangeDialog } from "./dialog.js";
 
 /** @typedef {import("./teacher.js").TeacherView} TeacherView */
@@ -10,6 +10,7 @@ export class ClassRoster {
   constructor(view) {
     this.view = view;
     this.problem = "";
+    this.encoding = "";
     this.picker = filePicker((file, problem) => {
       this.problem = problem;
       view.draw();
@@ -24,7 +25,7 @@ export class ClassRoster {
       text: this.view.course?.roster.length ? tr("It replaces the current roster.", "当前的名单将被替换。") : "",
       verb: tr("Save the roster", "保存名单"),
       action: "roster",
-      request: () => ({ base64 }),
+      request: () => ({ base64, encoding: this.encoding }),
       done: tr("The roster is saved.", "名单已保存。"),
     }).open();
   }
@@ -56,6 +57,7 @@ export class ClassRoster {
         "div",
         { class: "row toolbar" },
         teacherButton("upload", tr("Upload a roster", "上传名单"), () => this.picker.click(), { class: "primary" }),
+        encodingChoice(this.encoding, (encoding) => (this.encoding = encoding)),
         rows.length > 0 && teacherButton("remove", tr("Remove the roster", "移除名单"), () => this.remove())
       ),
       problemText(this.problem),

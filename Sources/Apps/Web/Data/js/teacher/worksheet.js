@@ -1,6 +1,6 @@
 import { el, tr } from "../base.js";
 import { saveBase64 } from "../tutor/base.js";
-import { filePicker, rowButton, teacherButton, teacherCard, teacherTable } from "./controls.js";
+import { encodingChoice, filePicker, rowButton, teacherButton, teacherCard, teacherTable } from "./controls.js";
 import { percentInput } from "./decisions.js";
 import { ChangeDialog } from "./dialog.js";
 import { GradedRequest } from "./grading.js";
@@ -17,6 +17,7 @@ export class Worksheet {
     this.upload = null;
     /** @type {TeacherWorksheet | null} */
     this.result = null;
+    this.encoding = "";
     this.picker = filePicker((file, problem) => {
       Object.assign(this, { upload: file && { id: view.id, ...file }, result: null });
       this.job.problem = problem;
@@ -28,7 +29,7 @@ export class Worksheet {
   /** @param {Partial<TeacherActions["worksheet"][0]>} [change] */
   async fill(change) {
     if (!this.upload || this.job.isBusy) return;
-    this.result = await this.job.send("worksheet", Object.assign(this.upload, change));
+    this.result = await this.job.send("worksheet", Object.assign(this.upload, change, { encoding: this.encoding }));
     if (this.result?.problem) this.job.problem = this.result.problem;
     this.view.draw();
   }
@@ -70,6 +71,10 @@ export class Worksheet {
           "div",
           { class: "row toolbar" },
           teacherButton("upload", tr("Upload a file", "上传文件"), () => job.isBusy || this.picker.click(), { class: !filled && "primary", ...busy }),
+          encodingChoice(this.encoding, (encoding) => {
+            this.encoding = encoding;
+            this.fill();
+          }),
           upload && el("code", null, upload.name),
           upload && !result && !job.isBusy && teacherButton("again", tr("Try again", "重试"), () => this.fill())
         ),

@@ -13,7 +13,7 @@ interface TeacherActions {
   /** Creates the file or changes the given fields. `version` is null for a new one, and `from` is the ID of one to copy. */
   save: [request: { fields: TeacherFields; version: string | null; from?: string; preview?: boolean }, response: TeacherSaved];
   /** Stores a zip of lessons or scenarios. */
-  lessons: [request: { name: string; base64: string; preview?: boolean }, response: TeacherSaved];
+  lessons: [request: { name: string; base64: string; encoding?: string; preview?: boolean }, response: TeacherSaved];
   close: [request: TeacherEdit, response: TeacherSaved];
   /** Undoes `close`. */
   reopen: [request: TeacherEdit, response: TeacherSaved];
@@ -33,14 +33,14 @@ interface TeacherActions {
   /** Gives everyone full credit for a step, question or task, or with `remove` takes it back. */
   credit: [request: TeacherEdit & { item: string; remove?: boolean }, response: TeacherSaved];
   /** Replaces the roster, or without `base64` removes it. */
-  roster: [request: { base64?: string; preview?: boolean }, response: TeacherSaved];
+  roster: [request: { base64?: string; encoding?: string; preview?: boolean }, response: TeacherSaved];
   /** The inputs of two students, aligned. */
   compare: [request: { id: string; learners: string[] }, response: TeacherComparison];
   /** Builds a replay page, by default of the latest attempt. `url` is relative to the page. */
   replay: [request: { id: string; learner: string; attempt?: number }, response: { url: string }];
   /** Fills in the uploaded file, which is not stored. It waits for grading. */
   worksheet: [
-    request: { id: string; name: string; base64: string; column?: string; replace?: "zeros" | "all" },
+    request: { id: string; name: string; base64: string; encoding?: string; column?: string; replace?: "zeros" | "all" },
     response: TeacherWorksheet,
   ];
 }

@@ -1,16 +1,14 @@
-/// Writes gzip files (RFC 1952). It does not use zlib, whose output differs between builds.
-package struct GzipWriter {
-  /// The CRC-32 lookup table.
-  private static let table: [UInt32] = (0..<256).map { (byte: UInt32) in
-    (0..<8).reduce(byte) { sum, _ in sum & 1 == 1 ? 0xEDB8_8320 ^ (sum >> 1) : sum >> 1 }
-  }
+internal import CZlib
+import Tree
 
+/// Writes gzip files (RFC 1952). It does not compress with zlib, whose output differs between builds.
+package struct GzipWriter {
   /// The header: magic number, deflate, no flags, no time, maximum compression, unknown OS.
-  private var file: [UInt8] = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 2, 0xFF]
+  private var file: Bytes = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 2, 0xFF]
   private var bitCount: Int = 0
 
   /// One block with the fixed Huffman codes (RFC 1951, 3.2.6), and greedy matches.
-  package static func compressed(_ bytes: [UInt8]) -> [UInt8] {
+  package static func compressed(_ bytes: Bytes) -> Bytes {
     var writer = GzipWriter()
     writer.put(0b011, bits: 3)
     // The latest position of each sequence of four bytes, by its hash.
@@ -35,8 +33,7 @@ package struct GzipWriter {
     }
     writer.put(symbol: 256)
     writer.bitCount = 0
-    let crc: UInt32 = bytes.reduce(.max) { table[Int(($0 ^ UInt32($1)) & 0xFF)] ^ ($0 >> 8) }
-    writer.put(Int(~crc), bits: 32)
+    writer.put(Int(crc32_z(0, bytes, bytes.count)), bits: 32)
     writer.put(bytes.count, bits: 32)
     return writer.file
   }

@@ -14,7 +14,7 @@
 // - The start folder is the working directory in which kubestep was started.
 // - A line is confined if it may read only the start folder and the `--allow-read` paths, as in
 //   assignments and exams.
-// - A walk is a command's traversal of a folder, as by `tar` or `docker build`. A file that a walk
-//   only finds is subject to stricter rules than one that the command names.
+// - A file that a traversal of a folder only finds, as by `tar` or `docker build`, is subject to
+//   stricter rules than one that the command names.
 // - A store is a file or folder that holds credentials, such as `~/.ssh`.
 // - A scenario is a Killercoda or Katacoda tutorial, from which a lesson is generated.

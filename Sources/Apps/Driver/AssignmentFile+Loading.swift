@@ -39,7 +39,7 @@ extension AssignmentFile {
     }
     guard case .lesson(let name) = work else {
       if let folder, factory.folder == nil { try use(folder: folder, path: path, factory) }
-      _ = try factory.classroom()
+      _ = try factory.loadedCourse()
       return
     }
     work = .lesson(try lessonID(name, path: path, factory))
@@ -80,15 +80,15 @@ extension AssignmentFile {
     let folder = Self.resolve(name, relativeTo: path)
     if !path.isEmpty { try CourseDisk.validate(folder) }
     let hasFolder = !path.isEmpty && CourseFolder.isLesson(folder)
-    if !isPath, let item = try factory.classroom().course.find(name), item.isPresent,
+    if !isPath, let item = try factory.loadedCourse().course.find(name), item.isPresent,
       item.id == name || !hasFolder
     {
       return item.id
     }
     if hasFolder { factory.folder = folder }
-    let classroom = try factory.classroom()
-    if hasFolder || isPath || path.isEmpty, let id = classroom.namedLesson { return id }
-    let known = classroom.course.present.map(\.id).joined(separator: localized(", ", "、"))
+    let loaded = try factory.loadedCourse()
+    if hasFolder || isPath || path.isEmpty, let id = loaded.namedLesson { return id }
+    let known = loaded.course.present.map(\.id).joined(separator: localized(", ", "、"))
     let problem =
       isPath
       ? Text(

@@ -25,18 +25,18 @@ extension AssignmentFile {
     if let (line, problem) = unacceptableFlags.first {
       throw ExitError(path: path, line: line, problem)
     }
-    let classroom: LoadedCourse = try factory.classroom()
+    let loaded: LoadedCourse = try factory.loadedCourse()
     if case .lesson(let id) = work {
-      _ = try classroom.lesson(id)
+      _ = try loaded.lesson(id)
       return
     }
-    let practice: Practice = try classroom.practice(for: mode)
+    let practice: Practice = try loaded.practice(for: mode)
     let templates: [Template]
     do { templates = try candidates(in: practice) } catch {
       throw ExitError(path: path, error)
     }
-    for template in templates where !classroom.isBuiltIn {
-      try classroom.validate(template, for: mode)
+    for template in templates where !loaded.isBuiltIn {
+      try loaded.validate(template, for: mode)
     }
   }
 

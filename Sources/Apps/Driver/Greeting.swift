@@ -12,7 +12,7 @@ package enum Greeting {
   package static func text(
     for session: any Session, in course: Course, isFirstTime: Bool, columns: Int
   ) -> [Span] {
-    guard let position = session.lessonPosition else { return [] }
+    guard let position = session.asLesson?.lessonPosition else { return [] }
     let lesson: Lesson = position.lesson
     let step: Int = position.stepIndex
     let stepNumber: Int? = session.hasPassed ? nil : step + 1

@@ -36,17 +36,17 @@ package struct InterviewChoice {
   ///   - seed: the seed that the learner asked for.
   ///   - sessionSeed: the session's seed, or nil if the session is not interactive.
   package func questions(
-    in classroom: LoadedCourse, _ memory: ReviewSchedule, seed: UInt64?,
+    in loaded: LoadedCourse, _ memory: ReviewSchedule, seed: UInt64?,
     pacedBy sessionSeed: UInt64?,
     _ language: Language
   ) throws -> (questions: [InterviewQuestion], note: Text?) {
     let hasNoSelection: Bool = sessionSeed != nil && subjects.isEmpty && ids.isEmpty && !all
     var questions: [InterviewQuestion] = try selection(
-      in: classroom, memory, shuffledBy: hasNoSelection ? sessionSeed : seed)
+      in: loaded, memory, shuffledBy: hasNoSelection ? sessionSeed : seed)
     var note: Text?
     if hasNoSelection || onlyReached, !questions.isEmpty {
-      let reached = ReachedSteps(of: learner, in: classroom, language)
-      let lessons: [String] = classroom.course.present.map(\.id).filter { id in
+      let reached = ReachedSteps(of: learner, in: loaded, language)
+      let lessons: [String] = loaded.course.present.map(\.id).filter { id in
         questions.contains { $0.lesson == id }
       }
       let source: QuestionSource =
@@ -55,7 +55,7 @@ package struct InterviewChoice {
       questions = source.questions(among: questions)
       note = source.note(isEmpty: questions.isEmpty)
     }
-    if sessionSeed != nil { questions = round(of: questions, in: classroom.course, memory) }
+    if sessionSeed != nil { questions = round(of: questions, in: loaded.course, memory) }
     return (Array(questions.prefix(max(1, count ?? questions.count))), note)
   }
 
@@ -75,9 +75,9 @@ package struct InterviewChoice {
 
   /// The questions that the arguments name, in the order in which they are asked.
   private func selection(
-    in classroom: LoadedCourse, _ memory: ReviewSchedule, shuffledBy seed: UInt64?
+    in loaded: LoadedCourse, _ memory: ReviewSchedule, shuffledBy seed: UInt64?
   ) throws -> [InterviewQuestion] {
-    let practice = try classroom.practice(for: "interview")
+    let practice = try loaded.practice(for: .interview)
     let today = ReviewFile.today
     let all = try PracticeFiles.reading { () throws(LessonProblem) in
       try practice.interviewQuestions(seed: seed, memory: memory, today: today)
@@ -92,9 +92,9 @@ package struct InterviewChoice {
     for name in subjects {
       var found = all.filter { $0.id == name }
       if found.isEmpty { found = all.filter { $0.topics.contains(name) } }
-      let lessonIDs = classroom.course.present.map(\.id)
+      let lessonIDs = loaded.course.present.map(\.id)
       if found.isEmpty || lessonIDs.contains(name) {
-        guard let lesson = classroom.course.find(name) else {
+        guard let lesson = loaded.course.find(name) else {
           throw ExitError(
             unknown: Text("lesson, question or topic", "课程、题目或主题"), name, choices: lessonIDs)
         }

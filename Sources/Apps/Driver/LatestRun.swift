@@ -17,13 +17,13 @@ package enum LatestRun {
 
   /// True if the name is a lesson of the course, `quiz` or `exam`.
   package static func knows(_ name: String, _ factory: SessionFactory) -> Bool {
-    practiceKinds.contains(name) || (try? factory.classroom().course.find(name)) != nil
+    practiceKinds.contains(name) || (try? factory.loadedCourse().course.find(name)) != nil
   }
 
   package static func path(of name: String, learner: String?, _ factory: SessionFactory) throws
     -> String
   {
-    let course: Course = try factory.classroom().course
+    let course: Course = try factory.loadedCourse().course
     guard knows(name, factory) else {
       let suggestion: String? = Spelling.nearest(to: name, among: course.present.map(\.id))
       let advice: Text =

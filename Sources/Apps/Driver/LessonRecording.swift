@@ -16,13 +16,13 @@ package struct LessonRecording {
   /// - Parameter makesMistakes: true to answer the question of every fifth step incorrectly, and to
   ///   take a hint in each task.
   package init(_ lesson: Lesson, _ factory: SessionFactory, makesMistakes: Bool) throws {
-    let classroom = try factory.classroom()
+    let loaded = try factory.loadedCourse()
     var settings = SessionSettings()
     settings.language = CLIMessages.language
     var start = SessionStart(
-      kind: "lesson", setup: LoadedCourse.setup(lesson), surroundings: settings)
+      kind: .lesson, setup: LoadedCourse.setup(lesson), settings: settings)
     if makesMistakes { start.learner = "s01" }
-    var session: any Session = classroom.begin(lesson, seed: 1, settings)
+    var session: any Session = loaded.begin(lesson, seed: 1, settings)
     start.heading = session.heading
     var header = CastHeader()
     header.title = lesson.title[settings.language]
@@ -38,7 +38,7 @@ package struct LessonRecording {
       }
       // Each pause of a walk takes up to two lines: one to skip its question, and one to continue.
       for _ in 0..<2 * step.walkPauses.count + 4 where session.isAt(index) {
-        play(session.lessonPosition?.lineToMoveOn ?? "")
+        play(session.asLesson?.lessonPosition?.lineToMoveOn ?? "")
       }
       guard !session.isAt(index) else {
         throw ExitError(
@@ -54,7 +54,7 @@ package struct LessonRecording {
   /// Returns the correct answer to the current step, which skipping it in a copy of the session
   /// reveals. Returns an empty string if the step has no answer.
   private static func answer(at index: Int, in session: any Session) -> String {
-    guard let position = session.lessonPosition, position.lineToMoveOn == "skip",
+    guard let position = session.asLesson?.lessonPosition, position.lineToMoveOn == "skip",
       position.lesson.steps[index].kind != .task
     else { return "" }
     var copy: any Session = session

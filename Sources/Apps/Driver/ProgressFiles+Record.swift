@@ -15,7 +15,7 @@ extension ProgressFiles {
     if let best = saved.first {
       let isLonger: Bool = recorded.contains(best) && !best.contains(recorded)
       let isRestart: Bool =
-        start.kind == "lesson" && recorded.transcript.startDate > best.transcript.startDate
+        start.kind == .lesson && recorded.transcript.startDate > best.transcript.startDate
       guard isLonger || isRestart else { return saved }
       if isLonger {
         recorded.number = best.number
@@ -59,6 +59,7 @@ extension ProgressFiles.Attempt {
 extension SessionStart {
   /// The first part of the session's file names in the state folder.
   package var progressName: String {
-    kind == "lesson" && assignment.isEmpty ? lesson + (firstStep.map { "@" + $0 } ?? "") : kind
+    kind == .lesson && assignment.isEmpty
+      ? lesson + (firstStep.map { "@" + $0 } ?? "") : kind.rawValue
   }
 }

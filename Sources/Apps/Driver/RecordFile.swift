@@ -88,8 +88,10 @@ package enum RecordFile {
     var renamed: SessionStart = other
     renamed.learner = start.learner
     guard renamed.isSameWork(as: start), !other.learner.isEmpty else {
-      let work: String = [other.assignment, other.kind, other.lesson].filter { !$0.isEmpty }
-        .joined(separator: " ").inOneLine
+      let work: String = [other.assignment, other.kind.rawValue, other.lesson].filter {
+        !$0.isEmpty
+      }
+      .joined(separator: " ").inOneLine
       throw ExitError(
         path: path,
         Text(

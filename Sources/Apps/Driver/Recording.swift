@@ -183,7 +183,7 @@ package final class Recording {
   package func addProvisionalPoints(of session: any Session) {
     guard lacksProvisionalPoints(of: session) else { return }
     endsWithInput = false
-    write(recorder.provisional(session.itemsAtTimeLimit, at: now))
+    write(recorder.provisional(session.asExam?.itemsAtTimeLimit ?? session.items, at: now))
     sync()
   }
 
@@ -219,5 +219,5 @@ package final class Recording {
 
 extension SessionStart {
   /// True for an assigned exam, whose clock runs while the program is closed or the machine sleeps.
-  fileprivate var isTimed: Bool { kind == "exam" && !assignment.isEmpty }
+  fileprivate var isTimed: Bool { kind == .exam && !assignment.isEmpty }
 }

@@ -31,25 +31,40 @@ package struct Resumption {
   /// The session's opening output, if the transcript does not contain it yet.
   private let unrecordedScreen: String
 
-  /// Returns nil if the session cannot be continued, and throws if Ctrl-C stops the replay.
-  package init?(_ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language)
+  /// The session cannot be continued.
+  package struct Failure: Error {
+    package let reason: Text
+
+    static let changedContent = Failure(
+      reason: Text("the course no longer has its content", "课程中已没有它所用的内容"))
+
+    /// Turns the error of a step into its reason.
+    static func catching<Result>(_ step: () throws -> Result) throws(Failure) -> Result {
+      do { return try step() } catch {
+        let detail: String = ExitError(error).reason
+        throw Failure(
+          reason: Text(
+            "\(changedContent.reason.english) (\(detail))",
+            "\(changedContent.reason.chinese)（\(detail)）"))
+      }
+    }
+  }
+
+  /// Throws a `Failure`, or an `ExitError` if Ctrl-C stops the replay.
+  package init(_ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language)
     throws
   {
     let transcript = attempt.transcript
     // Only the last part is replayed, on the edition (version of the course) that it continues on.
-    guard let part = transcript.parts.last,
-      let current = try? factory.edition(continuing: part.start, isUntouched: attempt.isUntouched),
-      var start = try? factory.identified(part.start, on: current),
-      var fresh = try? factory.session(start, attempt.path, on: current)
-    else { return nil }
-    // An interview continues on its original content if that is available. If the follow-ups had
-    // changed, the recorded inputs would answer the wrong questions.
-    if start.kind == "interview", !part.start.provenance.content.isEmpty,
-      let edition = try? factory.candidates(for: part.start).first, edition.isExact,
-      let original = try? factory.session(start, attempt.path, on: edition)
-    {
-      fresh = original
-      start.provenance.content = part.start.provenance.content
+    guard let part = transcript.parts.last else { throw Failure.changedContent }
+    let current: Edition = try Failure.catching {
+      try factory.candidates(for: part.start, to: .resume(isUntouched: attempt.isUntouched))[0]
+    }
+    var start: SessionStart = try Failure.catching {
+      try factory.identified(part.start, on: current)
+    }
+    let fresh: any Session = try Failure.catching {
+      try factory.session(start, attempt.path, on: current)
     }
     var replay = Replay(
       transcript, session: fresh,
@@ -81,15 +96,12 @@ package struct Resumption {
     let hasOtherPoints: Bool = !session.items.hasSamePoints(as: transcript.items)
     if hasOtherPoints, start.canRestart {
       start.carried = transcript.items
-      guard let restarted = try? factory.session(start, attempt.path, on: current) else {
-        return nil
-      }
-      session = restarted
+      session = try Failure.catching { try factory.session(start, attempt.path, on: current) }
       isRestart = true
       // The replayed turns would show other results than the ones that count.
-      if start.kind == "quiz" { recentTurns = [] }
-    } else if hasOtherPoints, start.kind == "interview" {
-      return nil
+      if start.kind == .quiz { recentTurns = [] }
+    } else if hasOtherPoints, start.kind == .interview {
+      throw Failure.changedContent
     }
     self.attempt = attempt
     self.start = start
@@ -132,7 +144,7 @@ package struct Resumption {
   /// - Parameter record: the file that `--record` names.
   func open(
     _ file: TranscriptFile, record: String?, restart: RecordFile.Restart,
-    _ surroundings: SessionSettings
+    _ settings: SessionSettings
   ) throws -> (session: any Session, recording: Recording) {
     var files = [file]
     if let record, Disk.realPath(record) ?? record != Disk.realPath(file.path) {
@@ -153,8 +165,8 @@ package struct Resumption {
       recording.output(unrecordedScreen)
     }
     var session = session
-    session.sessionSettings = surroundings
-    if session.handover != nil || !session.isOver { session.welcomeBack() }
+    session.sessionSettings = settings
+    if session.asLesson?.handover != nil || !session.isOver { session.welcomeBack() }
     return (session, recording)
   }
 

@@ -29,8 +29,8 @@ extension SessionDriver {
     case (.continuation?, .line(let line)): continueCommand(with: line)
     case (.continuation?, .end): take(pendingCommand.text)
     // Enter means "continue" everywhere else, so it must not submit an answer.
-    case (.offer(let input, let reminder)?, .line(let line)) where line.trimmed.isEmpty:
-      question = .offer(input: input, reminder: reminder)
+    case (.offer(let answer, let reminder)?, .line(let line)) where line.trimmed.isEmpty:
+      question = .offer(answer: answer, reminder: reminder)
       if !isPasted { say(Self.offerReminder) }
     case (let pending?, .line(let line)): answer(pending, with: line)
     case (nil, .line(let line)):
@@ -134,16 +134,18 @@ extension SessionDriver {
         return ending = .player(.next(.input))
       }
       take(command)
-    case .answer(let reading)?: take(line, as: reading)
-    case .offer(let input, let text, let reminder)? where frontEnd.isInteractive:
+    case .answer(let answer)?: take(line, as: answer)
+    case .offer(let answer, let text, let reminder)? where frontEnd.isInteractive:
       recording.keep(words: line)
       say(text, .question)
       say(Message(Self.offerReminder, role: .terminalOnly))
-      question = .offer(input: input, reminder: reminder)
-    case .offer(let input, let text, let reminder)?:
+      question = .offer(answer: answer, reminder: reminder)
+    case .offer(let answer, let text, let reminder)?:
       recording.keep(words: line)
       say(PromptReply.notAnAttempt)
-      say(Text("\(text.english) Type \(input).", "\(text.chinese)是的话请输入 \(input)。"), .question)
+      say(
+        Text("\(text.english) Type \(answer.text).", "\(text.chinese)是的话请输入 \(answer.text)。"),
+        .question)
       reminder.forEach(frontEnd.show)
     case nil:
       if !session.isWhole(line), continues(line) {
@@ -180,7 +182,7 @@ extension SessionDriver {
   private func answer(_ question: Question, with line: String) {
     switch (line.trimmed.isEmpty ? false : AnswerReader.confirmation(line), question) {
     case (nil, _): dispatch(line)
-    case (true?, .offer(let input, _)): take(input)
+    case (true?, .offer(let answer, _)): take(answer.text, as: answer)
     case (false?, .offer(_, let reminder)): reminder.forEach(frontEnd.show)
     case (true?, _): ending = .quit
     case (false?, _): say(Text("The exam continues.", "继续考试。"), .text)

@@ -24,7 +24,8 @@ extension SessionDriver {
     }
     let list: String? =
       session.mode == .lesson
-      ? session.lessonList(report.overview.progress) : report.lessonList(columns: frontEnd.columns)
+      ? session.asLesson?.lessonList(report.overview.progress)
+      : report.lessonList(columns: frontEnd.columns)
     if let list { frontEnd.show(Span(.text, list)) }
     return list != nil
   }
@@ -41,7 +42,8 @@ extension SessionDriver {
     let hasScore: Bool =
       (isFull || ControlWord.find(line) != nil) && [.lesson, .quiz].contains(session.mode)
     let lesson: Lesson? =
-      hasScore && summary != nil && !session.isStudying ? session.lessonPosition?.lesson : nil
+      hasScore && summary != nil && session.asLesson?.isStudying != true
+      ? session.asLesson?.lessonPosition?.lesson : nil
     // Without a lesson summary to show the score, the session prints it, which is recorded.
     if hasScore, lesson == nil { take(isFull ? "progress" : line) }
     do {

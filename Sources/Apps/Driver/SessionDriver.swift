@@ -33,8 +33,8 @@ package final class SessionDriver<Front: FrontEnd> {
   /// A question from the driver, which the next input answers. It is not recorded.
   package enum Question {
     case leaveExam
-    /// Asks to confirm that an unclear answer means `input`. `reminder` is shown if it does not.
-    case offer(input: String, reminder: [Span])
+    /// Asks to confirm that an unclear answer means `answer`. `reminder` is shown if it does not.
+    case offer(answer: SessionInput.Answer, reminder: [Span])
     /// The next line of `pendingCommand`.
     case continuation
   }
@@ -89,7 +89,7 @@ package final class SessionDriver<Front: FrontEnd> {
   /// The result of an exam that the current line has ended.
   var examResult: ExamScreen?
   /// The current line, and the session before it if the line can be rolled back.
-  private var running: (line: String, before: (any Session)?)?
+  private var running: (input: SessionInput, before: (any Session)?)?
   /// A recent copy of the session during the current line, taken after its output was shown, and
   /// the time of the copy in milliseconds. Ctrl-C during a long event restores it.
   private var savePoint: (session: (any Session)?, time: Int64) = (nil, 0)
@@ -105,17 +105,17 @@ package final class SessionDriver<Front: FrontEnd> {
   /// True if this is an exam whose time has run out.
   package var isOutOfTime: Bool {
     _ = recording.prompt(&session)
-    return session.isOutOfTime
+    return session.asExam?.isOutOfTime == true
   }
 
   /// Extends or reopens an exam as its assignment allows now, and returns the minutes added.
   @discardableResult
   package func followExtension() -> Int? {
-    guard let exam = session.examStatus, let window = window?() else { return nil }
+    guard let exam = session.asExam?.examStatus, let window = window?() else { return nil }
     let wasOver: Bool = session.isOver
     let clock = AttemptClock(
       start: recording.startDate, lastInput: recording.lastDate, minutes: exam.minutes,
-      tasks: session.tasks.count, isFinished: wasOver)
+      tasks: (session.asExam?.tasks ?? []).count, isFinished: wasOver)
     let limit: Int = max(window.minutes(of: clock) ?? 0, exam.minutes)
     guard wasOver ? window.end(of: clock) ?? 0 > SystemClock.unixTime : limit > exam.minutes
     else { return nil }
@@ -174,7 +174,7 @@ package final class SessionDriver<Front: FrontEnd> {
   /// Shows where the learner is, as after resuming.
   package func showPosition(in language: Language) {
     session.sessionSettings.language = language
-    if session.handover != nil || !session.isOver { session.welcomeBack() }
+    if session.asLesson?.handover != nil || !session.isOver { session.welcomeBack() }
     greet()
   }
 
@@ -204,10 +204,10 @@ package final class SessionDriver<Front: FrontEnd> {
 
   /// Submits a line to the session, runs it to its end and returns its exit code.
   ///
-  /// - Parameter reading: the interpreted answer, if the line is an answer in the learner's own
+  /// - Parameter answer: the interpreted answer, if the line is an answer in the learner's own
   ///   words. The session receives it instead of the line.
   @discardableResult
-  package func take(_ line: String, as reading: String? = nil) -> Int32 {
+  package func take(_ line: String, as answer: SessionInput.Answer? = nil) -> Int32 {
     // The session's opening output is shown before the line.
     flush()
     if frontEnd.isInteractive {
@@ -217,14 +217,16 @@ package final class SessionDriver<Front: FrontEnd> {
     }
     // The browser's session does this itself, because it also keeps a deadline.
     if !frontEnd.isStateless { followExtension() }
-    recording.typed(line, as: reading, &session)
+    recording.typed(line, as: answer?.text, &session)
     frontEnd.willRun(line, in: session)
     policy.begin(
       line, in: session, isConfined: isAssignment || session.mode.isRestricted, secrets: secretRule,
       budget: recording.deferredFiles.budget)
     // Keeping a copy makes each line duplicate the session's history, so keep one only if Ctrl-C
     // can roll the line back.
-    running = (reading ?? line, frontEnd.isInteractive ? session : nil)
+    running = (
+      answer.map(SessionInput.answer) ?? .line(line), frontEnd.isInteractive ? session : nil
+    )
     hasFileProblem = false
     hasHadLongWait = false
     savePoint = (nil, SystemClock.monotonic.milliseconds)
@@ -286,8 +288,8 @@ package final class SessionDriver<Front: FrontEnd> {
   ///
   /// - Parameter isNew: true if the line has not been submitted to the session yet.
   private func run(isNew: Bool) -> Int32 {
-    guard let (line, before) = running else { return session.exit }
-    var unsubmitted: String? = isNew ? line : nil
+    guard let (input, before) = running else { return session.exit }
+    var unsubmitted: SessionInput? = isNew ? input : nil
     var batch = AdaptiveBatch()
     while proceed(from: batch.measure { advance(unsubmitted.take(), events: $0, before) }) {
       let count: Int = session.eventCount
@@ -297,7 +299,7 @@ package final class SessionDriver<Front: FrontEnd> {
   }
 
   private func finishLine() -> Int32 {
-    guard let line = running.take()?.line else { return session.exit }
+    guard let line = running.take()?.input.text else { return session.exit }
     savePoint.session = nil
     let notices: [Text] = policy.notices(after: recording.recordReads())
     frontEnd.didRun(line, in: session)
@@ -311,9 +313,9 @@ package final class SessionDriver<Front: FrontEnd> {
 
   /// Submits `line`, if any, and runs a batch of events. Returns nil if Ctrl-C abandoned the batch,
   /// in which case the session is reset to `before`.
-  private func advance(_ line: String?, events: Int, _ before: (any Session)?) -> Advance? {
+  private func advance(_ input: SessionInput?, events: Int, _ before: (any Session)?) -> Advance? {
     let work: SessionThread.Work = { session in
-      if let line { session.submit(line) }
+      if let input { session.submit(input: input) }
       return session.advance(events: events)
     }
     guard let before else { return work(&session) }
@@ -394,7 +396,7 @@ package final class SessionDriver<Front: FrontEnd> {
     }
     let text: String? = file.content.text
     if text?.isEmpty == false, !path.hasSuffix("/"), DiskQuery(request: path) == nil,
-      let purpose = session.console.walk(waitingFor: path)?.purpose, purpose.defersContents
+      let purpose = session.console.traversal(waitingFor: path)?.purpose, purpose.defersContents
     {
       let copy: DeferredFile = recording.deferFile(file, isSecret: purpose.isNamedSecret)
       policy.guardCopy(copy)

@@ -33,20 +33,20 @@ extension SessionFactory {
         return quiz
       }
     }
-    let classroom = try classroom()
+    let loaded = try loadedCourse()
     let passMark: PassMark? = start.setup["pass"]?.int.map { PassMark(percent: Int(clamping: $0)) }
     return try PracticeFiles.reading { () throws(LessonProblem) -> any Session in
       switch start.kind {
-      case "quiz":
+      case .quiz:
         var quiz = try Quiz(practice, asking: chosen, seed: start.seed, on: context)
-        quiz.course = classroom.course
+        quiz.course = loaded.course
         quiz.passMark = passMark
         quiz.carry(over: start.carried ?? [])
         return quiz
-      case "exam":
+      case .exam:
         var exam = try Exam(
           practice, setting: chosen, seed: start.seed,
-          minutes: start.minutes ?? 120, course: classroom.course,
+          minutes: start.minutes ?? 120, course: loaded.course,
           curriculum: practice.curriculum(among: [start.setup["curriculum"]?.string ?? ""]),
           isOpenBook: start.setup["docs"] == true,
           repeated: start.setup["repeated"]?.array?.compactMap(\.string), on: context)
@@ -60,11 +60,11 @@ extension SessionFactory {
         let ordered = chosen.compactMap { id in questions.first { $0.id == id } }
         guard !ordered.isEmpty else {
           throw LessonProblem(
-            classroom.files.root, nil, localized("no interview questions found", "没有找到面试题"))
+            loaded.files.root, nil, localized("no interview questions found", "没有找到面试题"))
         }
-        let claims = edition.revision == nil ? try Claims(classroom.files) : nil
+        let claims = edition.revision == nil ? try Claims(loaded.files) : nil
         return Interview(
-          ordered, claims, course: classroom.course, marking: Interview.Marking(setup: start.setup),
+          ordered, claims, course: loaded.course, marking: Interview.Marking(setup: start.setup),
           seed: start.seed, on: context)
       }
     }

@@ -43,13 +43,13 @@ package final class SessionFactory {
   }
 
   /// Returns the course, loading it on first use.
-  package func classroom() throws -> LoadedCourse {
+  package func loadedCourse() throws -> LoadedCourse {
     if let cachedCourse { return cachedCourse }
     let location = try CourseFolder(CourseFiles.folder(folder))
     snapshot = takesSnapshot && !location.isBuiltIn ? CourseSnapshot(of: location) : nil
-    let classroom = try LoadedCourse(snapshot?.folder ?? location)
-    cachedCourse = classroom
-    return classroom
+    let loaded = try LoadedCourse(snapshot?.folder ?? location)
+    cachedCourse = loaded
+    return loaded
   }
 
   /// Replaces the cached course with one that was reloaded from the same folder.
@@ -65,12 +65,12 @@ package final class SessionFactory {
 
   /// The course's editions; nil if the session needs no course.
   private func editions(for start: SessionStart) throws -> Editions? {
-    guard ["lesson", "quiz", "interview", "exam"].contains(start.kind),
-      start.kind != "quiz" || start.setup["questions"] == nil
+    guard start.kind != .sandbox,
+      start.kind != .quiz || start.setup["questions"] == nil
     else { return nil }
     let tag: String? = start.setup["language"]?.string
     if cachedEditions[tag] == nil {
-      cachedEditions[tag] = Editions(try classroom().translated(to: tag))
+      cachedEditions[tag] = Editions(try loadedCourse().translated(to: tag))
     }
     return cachedEditions[tag]
   }
@@ -79,20 +79,34 @@ package final class SessionFactory {
     try editions(for: start)?.installed(for: start) ?? Edition(material: .selfContained)
   }
 
-  /// The editions that may reproduce a transcript, most likely first; never empty.
-  package func candidates(for start: SessionStart) throws -> [Edition] {
-    try editions(for: start)?.candidates(for: start, stateFolder) ?? [
-      Edition(material: .selfContained)
-    ]
+  /// Why a recorded session needs its content again.
+  package enum Purpose {
+    case replay
+    case resume(isUntouched: Bool)
   }
 
-  /// Returns the edition on which an attempt continues: the one that a server saved for its
-  /// assignment, or else the installed one.
-  func edition(continuing start: SessionStart, isUntouched: Bool) throws -> Edition {
-    if start.assignment.isEmpty || start.kind == "lesson" && isUntouched {
-      return try installed(for: start)
+  /// The editions for a recorded session, most likely first; never empty. Throws the reason if the
+  /// course has none.
+  package func candidates(for start: SessionStart, to purpose: Purpose = .replay) throws
+    -> [Edition]
+  {
+    guard let editions = try editions(for: start) else {
+      return [Edition(material: .selfContained)]
     }
-    return try editions(for: start)?.saved(for: start, stateFolder) ?? installed(for: start)
+    guard case .resume(let isUntouched) = purpose else {
+      return try editions.candidates(for: start, stateFolder)
+    }
+    // With other follow-ups, an interview's recorded inputs would answer the wrong questions.
+    if start.kind == .interview, !start.provenance.content.isEmpty,
+      var original = try editions.candidates(for: start, stateFolder).first, original.isExact
+    {
+      original.digest = start.provenance.content
+      return [original]
+    }
+    // An attempt at an assignment stays on the content that its server saved.
+    let isPinned: Bool = !start.assignment.isEmpty && !(start.kind == .lesson && isUntouched)
+    let saved: Edition? = isPinned ? editions.saved(for: start, stateFolder) : nil
+    return [try saved ?? editions.installed(for: start)]
   }
 
   /// Returns the start record with its provenance set to this build and the installed content.
@@ -104,7 +118,7 @@ package final class SessionFactory {
 
   func identified(_ start: SessionStart, on edition: Edition) throws -> SessionStart {
     var start = start
-    if !edition.digest.isEmpty, try classroom().course.isStandalone {
+    if !edition.digest.isEmpty, try loadedCourse().course.isStandalone {
       start.setup["standalone"] = true
     }
     start.provenance = Provenance()
@@ -123,7 +137,7 @@ package final class SessionFactory {
     _ start: SessionStart, _ path: String, on edition: Edition
   ) throws -> any Session {
     if let lesson = edition.lesson {
-      var walkthrough = try classroom().begin(
+      var walkthrough = try loadedCourse().begin(
         lesson, seed: start.seed, start.settings,
         after: start.carried == nil ? LoadedCourse.earlier(in: start.setup) : [])
       if start.firstStep != nil, start.setup["preview"] != true { walkthrough.beginStudy() }
@@ -132,11 +146,8 @@ package final class SessionFactory {
       return walkthrough
     }
     switch start.kind {
-    case "sandbox": return try sandbox(start, path)
-    case "quiz", "interview", "exam": return try practice(start, on: edition)
-    default:
-      throw ExitError(
-        path: path, Text("unsupported session type \(start.kind)", "不支持的会话类型 \(start.kind)"))
+    case .sandbox: return try sandbox(start, path)
+    case .lesson, .quiz, .interview, .exam: return try practice(start, on: edition)
     }
   }
 

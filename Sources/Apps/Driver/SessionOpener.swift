@@ -66,7 +66,7 @@ package struct SessionOpener<Front: FrontEnd> {
   }
 
   private var isStrict: Bool { assignment != nil || frontEnd.isStateless }
-  private var isLesson: Bool { start.kind == "lesson" }
+  private var isLesson: Bool { start.kind == .lesson }
 
   /// The attempts that may be resumed, best first.
   package var attempts: [ProgressFiles.Attempt] {
@@ -151,7 +151,7 @@ package struct SessionOpener<Front: FrontEnd> {
     start = try factory.identified(start)
     let session: any Session = try factory.session(start, "")
     start.heading = session.heading
-    let hasFreshFlag: Bool = assignment == nil && (isLesson || start.kind == "exam")
+    let hasFreshFlag: Bool = assignment == nil && (isLesson || start.kind == .exam)
     let recordFile: TranscriptFile? = try record.map {
       try RecordFile.create(
         $0, for: start, restart: restart ?? (hasFreshFlag ? .available : .unavailable))
@@ -161,7 +161,7 @@ package struct SessionOpener<Front: FrontEnd> {
     var header: CastHeader = header
     // An exam's clock starts here, after its first cluster is built.
     header.timestamp = SystemClock.unixTime
-    header.title = session.lessonPosition?.lesson.title.english ?? ""
+    header.title = session.asLesson?.lessonPosition?.lesson.title.english ?? ""
     let recording = Recording(header, start, [progressFile, recordFile].compactMap { $0 })
     if isStrict, recording.paths.isEmpty { progressFile?.remove() }
     let driver: SessionDriver<Front> = try driver(session, recording)
@@ -205,12 +205,14 @@ package struct SessionOpener<Front: FrontEnd> {
     var readOnlySession: Resumption?
     for attempt in attempts where attempt.transcript.start.map(accepts) == true {
       guard resumesAny || !attempt.isComplete && !attempt.isAbandoned else { continue }
-      guard let resumption = try Resumption(attempt, factory, start.settings.language) else {
+      let resumption: Resumption
+      do { resumption = try Resumption(attempt, factory, start.settings.language) } catch let
+        failure as Resumption.Failure
+      {
         guard assignment == nil else {
           throw frontEnd.error(for: .missingQuestions(path: attempt.path))
         }
-        UnusableProgress.report(
-          attempt.path, Text("the course no longer has its content", "课程中已没有它所用的内容"))
+        UnusableProgress.report(attempt.path, failure.reason)
         if resumesAny { break }
         continue
       }
@@ -228,7 +230,7 @@ package struct SessionOpener<Front: FrontEnd> {
     }
     let driver = SessionDriver(session, recording: recording, frontEnd: frontEnd)
     driver.isAssignment = assignment != nil
-    if assignment != nil { driver.policy.protect(CourseGuard(try self.factory.classroom())) }
+    if assignment != nil { driver.policy.protect(CourseGuard(try self.factory.loadedCourse())) }
     driver.allowsDocs = { [reload, assignment] in (reload() ?? assignment)?.allowsDocs ?? true }
     driver.window = { [reload, learner = start.learner] in reload()?.window(for: learner) }
     let factory: SessionFactory = factory
@@ -250,7 +252,7 @@ package struct SessionOpener<Front: FrontEnd> {
   /// can show, and announces the files that were left out.
   private func listCourseFiles(of start: SessionStart, in driver: SessionDriver<Front>) {
     guard let content = try? factory.installed(for: start).content,
-      let course = try? factory.classroom(), !course.isBuiltIn
+      let course = try? factory.loadedCourse(), !course.isBuiltIn
     else { return }
     // A class server's paths stay private.
     let name: String = CourseDisk.name(of: course.files.root)
@@ -268,7 +270,7 @@ package struct SessionOpener<Front: FrontEnd> {
 package enum OpeningRefusal {
   case assignmentOpenElsewhere
   /// The practice of this kind, such as `exam`, that would be resumed is running in another process.
-  case openElsewhere(kind: String)
+  case openElsewhere(kind: SessionMode)
   /// The course no longer has the questions of an assignment's attempt.
   case missingQuestions(path: String)
   case notSaved(Text)
@@ -282,7 +284,7 @@ extension AssignmentFile {
 
   /// True for a lesson without input, and for a quiz or an exam that is not over.
   fileprivate func mustContinue(_ attempt: ProgressFiles.Attempt) -> Bool {
-    guard mode != "lesson" else { return attempt.isUntouched }
+    guard mode != .lesson else { return attempt.isUntouched }
     return window(of: attempt).expiry(of: attempt.transcript.clock) ?? 0 > SystemClock.unixTime
   }
 

@@ -27,10 +27,10 @@ package struct SessionPlanner {
     self.learner = learner
   }
 
-  package func start(_ kind: String, _ setup: Value, seed: UInt64) -> SessionStart {
+  package func start(_ kind: SessionMode, _ setup: Value, seed: UInt64) -> SessionStart {
     let settings: SessionSettings =
-      kind == "sandbox" ? SessionSettings(profile, language) : .ofLesson(profile, language)
-    var start = SessionStart(kind: kind, setup: setup, surroundings: settings, seed: seed)
+      kind == .sandbox ? SessionSettings(profile, language) : .ofLesson(profile, language)
+    var start = SessionStart(kind: kind, setup: setup, settings: settings, seed: seed)
     start.learner = learner ?? ""
     return start
   }
@@ -57,7 +57,7 @@ package struct SessionPlanner {
   /// Returns the pool of questions for a quiz without topics.
   package func source(for practice: Practice) throws -> QuestionSource {
     QuestionSource(
-      ReachedSteps(of: learner, in: try factory.classroom(), language),
+      ReachedSteps(of: learner, in: try factory.loadedCourse(), language),
       subjects: practice.subjects)
   }
 
@@ -68,7 +68,7 @@ package struct SessionPlanner {
     setup["marking"] = .string(marking.rawValue)
     let omitted: [String] = questions.flatMap(\.omitted)
     if !omitted.isEmpty { setup["omitted"] = .array(omitted.map(Value.string)) }
-    return start("interview", setup, seed: seed)
+    return start(.interview, setup, seed: seed)
   }
 
   /// - Parameter adapts: true to prefer the tasks that the learner has missed or never tried.
@@ -79,7 +79,7 @@ package struct SessionPlanner {
   {
     let history: ExamHistory? =
       adapts ? try ProgressReport(factory, learner, language).exams.history : nil
-    let practice: Practice = try factory.classroom().practice(for: "exam")
+    let practice: Practice = try factory.loadedCourse().practice(for: .exam)
     guard (1...100).contains(tasks) else { throw ExitError(option: "--tasks", outside: 1...100) }
     guard (1...1_440).contains(minutes ?? 1) else {
       throw ExitError(option: "--minutes", outside: 1...1_440)
@@ -94,11 +94,11 @@ package struct SessionPlanner {
       minutes: minutes ?? chosen.count * PracticeDefaults.minutesPerTask,
       curriculum: practice.curriculum(among: topics))
     setup["docs"] = true
-    guard let history else { return start("exam", setup, seed: seed) }
+    guard let history else { return start(.exam, setup, seed: seed) }
     // The tasks now depend on the history as well as the seed, so record the requested topics.
     setup["topics"] = .array(topics.map(Value.string))
     setup["repeated"] = .array(chosen.filter(history.contains).map(Value.string))
-    return start("exam", setup, seed: history.seed(varying: chosen, of: practice, from: seed))
+    return start(.exam, setup, seed: history.seed(varying: chosen, of: practice, from: seed))
   }
 
   package nonisolated static func unknownExamTopic(_ topics: [String], _ practice: Practice)
@@ -116,7 +116,7 @@ package struct SessionPlanner {
   package func start(_ file: AssignmentFile) -> SessionStart {
     var start: SessionStart = start(file.mode, .emptyObject, seed: file.seed(for: learner ?? ""))
     start.assignment = file.id
-    if file.mode == "lesson" { start.settings.passMark = file.passMark }
+    if file.mode == .lesson { start.settings.passMark = file.passMark }
     return start
   }
 
@@ -127,12 +127,12 @@ package struct SessionPlanner {
   {
     var start: SessionStart = start(file)
     if case .lesson(let id) = file.work {
-      start.setup = LoadedCourse.setup(try factory.classroom().lesson(id))
+      start.setup = LoadedCourse.setup(try factory.loadedCourse().lesson(id))
       return start
     }
     start.seed = file.seed(for: start.learner, attempt: attempt)
     do {
-      let practice = try factory.classroom().practice(for: file.mode)
+      let practice = try factory.loadedCourse().practice(for: file.mode)
       let chosen = try file.draw(from: practice, seed: start.seed)
       var curriculum: Curriculum?
       if case .exam(let topics, _, _) = file.work {
@@ -145,7 +145,7 @@ package struct SessionPlanner {
     } catch let problem as LessonProblem {
       throw ExitError(path: path, problem)
     }
-    if file.allowsDocs, file.mode == "exam" { start.setup["docs"] = true }
+    if file.allowsDocs, file.mode == .exam { start.setup["docs"] = true }
     if attempt > 1 { start.setup["attempt"] = .int(Int64(attempt)) }
     start.setup["pass"] = .int(Int64(file.passMark.percent))
     return start

@@ -36,7 +36,7 @@ struct AssignmentCard {
     self.assignment = assignment
     self.window = window
     settings = workspace.settings
-    last = progress.latestAttempt(file.mode)
+    last = progress.latestAttempt(file.mode.rawValue)
     isRunning =
       window.acceptsInput
       && last.flatMap { window.studentWindow.expiry(of: $0.transcript.clock) } ?? 0 > now
@@ -70,7 +70,7 @@ struct AssignmentCard {
       "title": .string(window.title[language]), "summary": .string(summary[language]),
       "state": .string(state),
       "score": .string(score),
-      "isTimed": .bool(file.mode == "exam"), "isTrial": .bool(isTrial),
+      "isTimed": .bool(file.mode == .exam), "isTrial": .bool(isTrial),
       "pass": .int(Int64(file.passMark.percent)), "attempt": .int(Int64(last?.number ?? 0)),
       "canRestart": .bool(window.phase == .open && last.map(file.allowsAttempt) == true),
       "phase": .string(window.phase.rawValue), "isEnforced": .bool(window.isEnforced),
@@ -102,8 +102,8 @@ struct AssignmentCard {
     let isCompleted: Bool = record.attempt?.grade.isCompleted == true
     guard
       last.transcript.isFinished || record.isDecided || isCompleted && record.state == .final
-        || isCompleted && file.mode != "exam"
-    else { return file.mode == "exam" ? "expired" : "unfinished" }
+        || isCompleted && file.mode != .exam
+    else { return file.mode == .exam ? "expired" : "unfinished" }
     let hasPassed: Bool =
       (record.points ?? record.earned).map { file.passMark.isReached(by: $0.score, of: $0.maximum) }
       ?? (record.attempt?.grade.isCredited == true)
@@ -113,7 +113,7 @@ struct AssignmentCard {
   private var summary: Text {
     switch file.work {
     case .lesson(let id):
-      let title: Text = (try? assignment.factory.classroom())?.course.find(id)?.title ?? .none
+      let title: Text = (try? assignment.factory.loadedCourse())?.course.find(id)?.title ?? .none
       return Text("Lesson: \(title.english)", "课程：\(title.chinese)")
     case .quiz(_, let count):
       return count == 1

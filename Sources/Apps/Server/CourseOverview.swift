@@ -23,7 +23,7 @@ struct CourseOverview {
   func tree(choice: String?) throws -> Value {
     // While an exam is in progress, the page lists nothing else.
     let examInProgress: SessionKey? = sessions.examInProgress
-    let classroom: LoadedCourse = try workspace.factory.classroom()
+    let loaded: LoadedCourse = try workspace.factory.loadedCourse()
     let (valid, broken): ([AssignmentFolder.Assignment], [String]) = workspace.assignments.current()
     let assignments: [AssignmentFolder.Assignment] = valid.filter {
       examInProgress == nil || examInProgress == .assignment($0.file.id)
@@ -31,7 +31,7 @@ struct CourseOverview {
     let folder = StudentFolder(Disk.stateFolder)
     let cards: [AssignmentCard] = assignments.map { AssignmentCard($0, workspace, folder) }
     var tree: Value = [
-      "title": .string(classroom.course.title[language]),
+      "title": .string(loaded.course.title[language]),
       "isExamInProgress": .bool(examInProgress != nil),
       "assignments": .array(cards.filter(\.isListed).map { $0.tree(in: language) }),
       "brokenAssignments": .array(broken.map(Value.string)),
@@ -46,7 +46,7 @@ struct CourseOverview {
     tree["lessons"] = lessons(in: report)
     tree["progress"] = report.tree
     let kinds: [SessionKey.Practice] =
-      Practice.exists(in: classroom.files) ? SessionKey.Practice.allCases : [.sandbox]
+      Practice.exists(in: loaded.files) ? SessionKey.Practice.allCases : [.sandbox]
     tree["practice"] = .array(kinds.map { row(for: $0, report) })
     return tree
   }
@@ -61,7 +61,7 @@ struct CourseOverview {
       (track.lessons + course.lessons(off: track)).map { item in
         let progress: CourseList.Progress? = overview.progress[item.id]
         let score: (points: Int, possible: Int)? = progress?.score
-        let (needs, minutes, summary, parts, subjects): Course.Outline = report.classroom.outline(
+        let (needs, minutes, summary, parts, subjects): Course.Outline = report.loaded.outline(
           of: item)
         var kinds: Value = .emptyObject
         for (kind, count) in subjects.counts.sorted(by: { $0.key < $1.key }) {
@@ -74,7 +74,7 @@ struct CourseOverview {
           "assignment": workspace.assignment(ofLesson: item.id, among: assigned)
             .map { .string(SessionKey.assignment($0.file.id).text) } ?? .null,
           "parts": .array(parts.map(\.json)), "subjects": kinds,
-          "isScenario": .bool(report.classroom.files.scenarios[item.folder] != nil),
+          "isScenario": .bool(report.loaded.files.scenarios[item.folder] != nil),
           "isOnTrack": .bool(track.has(item.id)), "isNext": .bool(item.id == next),
           "state": .string(progress?.state.rawValue ?? "new"),
           "score": .string(
@@ -93,7 +93,7 @@ struct CourseOverview {
     let lessons: [(id: String, name: Text)] = report.course.present.map { ($0.id, $0.title) }
     let reached: (id: String, name: Text) = ("", Text("Steps that you have done", "学过的步骤"))
     // A new learner has done no steps.
-    let isNew: Bool = report.overview.progress.isEmpty && report.classroom.isBuiltIn
+    let isNew: Bool = report.overview.progress.isEmpty && report.loaded.isBuiltIn
     let topics: [(id: String, name: Text)] =
       switch kind {
       case .quiz, .interview: isNew ? lessons + [reached] : [reached] + lessons
@@ -136,7 +136,7 @@ struct CourseOverview {
     for id in report.course.tracks.filter({ $0.goal == .exam }).map(\.id).sorted() {
       topics.append((id, Text(id.uppercased(), id.uppercased())))
     }
-    if report.classroom.isBuiltIn {
+    if report.loaded.isBuiltIn {
       topics.append(("break-fix", Text("Break and fix", "故障修复")))
       topics.append(("break-fix-hard", Text("Break and fix: two faults", "故障修复：双重故障")))
     }

@@ -43,7 +43,7 @@ final class LessonPreview {
       // Before the first reload, the page may have resumed an earlier preview.
       let session: (any Session)? =
         version == 0 ? nil : sessions.find(.lesson(name))?.driver.session
-      let step: String = session?.stepID ?? String(name.dropFirst(id.count + 1))
+      let step: String = session?.asLesson?.stepID ?? String(name.dropFirst(id.count + 1))
       check.take()?.process.end(isKilled: true)
       stamps = current
       version += 1
@@ -51,7 +51,7 @@ final class LessonPreview {
       latest = nil
       do {
         try reload(id, at: step, for: request)
-        try walk(to: session?.lessonPosition, for: request)
+        try walk(to: session?.asLesson?.lessonPosition, for: request)
       } catch {
         problem = ExitError(error).message
       }
@@ -74,7 +74,7 @@ final class LessonPreview {
     let lesson: Lesson = try course.lesson(course.course.find(id)?.id ?? course.namedLesson ?? id)
     // A renamed step keeps its position.
     let index: Int =
-      lesson.index(of: step) ?? (try? factory.classroom().lesson(id))?.index(of: step) ?? 0
+      lesson.index(of: step) ?? (try? factory.loadedCourse().lesson(id))?.index(of: step) ?? 0
     let key: SessionKey = .lesson(
       lesson.id + "@" + lesson.steps[min(index, lesson.steps.count - 1)].id)
     sessions.closeAll()
@@ -90,7 +90,8 @@ final class LessonPreview {
       return
     }
     let session: WebSession = try sessions.open(latest, for: request)
-    guard let pauses = session.driver.session.lessonPosition?.step.walkPauses, !pauses.isEmpty
+    guard let pauses = session.driver.session.asLesson?.lessonPosition?.step.walkPauses,
+      !pauses.isEmpty
     else { return }
     var target: Int = pauses.count
     if case .paused(let index) = earlier.phase {
@@ -99,7 +100,7 @@ final class LessonPreview {
     }
     // Each pause needs at most two inputs: `skip` and Enter.
     for number in 0...2 * pauses.count {
-      guard let current = session.driver.session.lessonPosition,
+      guard let current = session.driver.session.asLesson?.lessonPosition,
         current.step.id == earlier.step.id,
         current.phase != .over
       else { return }

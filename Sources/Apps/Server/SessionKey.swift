@@ -1,9 +1,22 @@
 import AppSupport
 import Messages
+import Scoring
 
 /// Identifies a session in the page's URL. A key always refers to the latest attempt.
 enum SessionKey: Hashable {
-  enum Practice: String, CaseIterable { case quiz, interview, exam, sandbox }
+  /// The kinds of session that have one page each.
+  enum Practice: String, CaseIterable {
+    case quiz, interview, exam, sandbox
+
+    var mode: SessionMode {
+      switch self {
+      case .quiz: .quiz
+      case .interview: .interview
+      case .exam: .exam
+      case .sandbox: .sandbox
+      }
+    }
+  }
 
   /// A lesson's ID, or `ID@STEP` to study it from a step.
   case lesson(String)

@@ -50,7 +50,7 @@ extension SessionPlanner {
     let seed: UInt64 = PracticeFiles.randomSeed
     if let earlier = choice.earlier {
       let chosen: [String] = earlier.chosen.filter(choice.topics.contains)
-      guard earlier.kind == kind.rawValue, !chosen.isEmpty else { throw WebError.notFound }
+      guard earlier.kind == kind.mode, !chosen.isEmpty else { throw WebError.notFound }
       var setup: Value = SessionFactory.setup(
         chosen: chosen, isPaced: true,
         minutes: earlier.minutes.map { max(1, $0 * chosen.count / earlier.chosen.count) })
@@ -67,7 +67,7 @@ extension SessionPlanner {
         throw ExitError(unknown: Text("world", "环境"), name, choices: Worlds.all.map(\.name))
       }
       setup.use(.newest)
-      var sandbox: SessionStart = start("sandbox", ["manual": false], seed: setup.seed)
+      var sandbox: SessionStart = start(.sandbox, ["manual": false], seed: setup.seed)
       sandbox.embed(Admitted(builtIn: setup))
       return sandbox
     case .exam:
@@ -76,7 +76,7 @@ extension SessionPlanner {
         seed: seed, isPaced: true,
         adapts: true)
     case .quiz:
-      let practice: Practice = try factory.classroom().practice(for: "quiz")
+      let practice: Practice = try factory.loadedCourse().practice(for: .quiz)
       let isOpen: Bool = choice.topics.isEmpty && !choice.isReview
       let pool: QuestionSource = isOpen ? try source(for: practice) : .everything
       let chosen: [String] = try questions(
@@ -89,13 +89,13 @@ extension SessionPlanner {
           ? WebError(409, "Nothing is due today.", "今天没有需要复习的题。")
           : WebError(409, "This course has no quiz questions.", "此课程没有测验题。")
       }
-      return start("quiz", SessionFactory.setup(chosen: chosen, isPaced: true), seed: seed)
+      return start(.quiz, SessionFactory.setup(chosen: chosen, isPaced: true), seed: seed)
     case .interview:
       let round = InterviewChoice(
         subjects: choice.topics, ids: [], all: false, count: choice.count, learner: learner,
         onlyReached: choice.onlyReached)
       let (questions, note) = try round.questions(
-        in: factory.classroom(), memory, seed: nil, pacedBy: seed, language
+        in: factory.loadedCourse(), memory, seed: nil, pacedBy: seed, language
       )
       guard !questions.isEmpty else {
         if note != nil { throw Self.nothingReached }

@@ -103,7 +103,7 @@ final class WebSession {
   /// Applies an assignment's schedule, which the clock or the teacher may have changed.
   func follow(_ window: AssignmentWindow) {
     if !window.acceptsInput { cancelInput() }
-    let exam: ExamStatus? = driver.session.isOver ? nil : driver.session.examStatus
+    let exam: ExamStatus? = driver.session.isOver ? nil : driver.session.asExam?.examStatus
     let startDate: Int64 = driver.recording.startDate
     let closingTime: Int? = window.schedule.closes.map { Int(max(0, $0.unixSeconds - startDate)) }
     // A line is recorded with the settings that it began with, so while one runs, update only the
@@ -294,7 +294,7 @@ final class WebSession {
 
   /// Returns to the session after an input that asked for another one.
   func stay() {
-    if driver.session.handover != nil {
+    if driver.session.asLesson?.handover != nil {
       frontEnd.log.beginTurn()
       driver.showPosition(in: driver.session.language)
     }
@@ -341,7 +341,7 @@ final class WebSession {
       "position": .string(position), "isLesson": .bool(session.mode == .lesson),
     ]
     panel["shortPrompt"] = .string(shortPrompt)
-    panel["isStudy"] = .bool(session.isStudying)
+    panel["isStudy"] = .bool(session.asLesson?.isStudying == true)
     driver.recording.suspend(status: session.exit)
     WarmUp.start(for: session)
   }

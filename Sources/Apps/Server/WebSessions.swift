@@ -28,7 +28,7 @@ final class WebSessions {
   func restoreExam() {
     guard workspace.settings.isHosted else { return }
     let exams: [AssignmentFolder.Assignment] = workspace.assignments.current().valid.filter {
-      $0.file.mode == "exam"
+      $0.file.mode == .exam
     }
     guard exams.map(\.version) != examFiles else { return }
     exam = nil

@@ -9,6 +9,7 @@ import LessonContent
 import Lessons
 import LiveView
 import Platform
+import Scoring
 import Tree
 
 /// Answers the requests of the tutor's page, one at a time on the main thread.
@@ -103,7 +104,7 @@ package final class WebTutor {
     case .verdict:
       try sessions.checkAccess(to: nil)
       // On a class server, the students' dry runs would slow everyone down.
-      let verdict = ScenarioVerdicts(classroom: try sessions.workspace.factory.classroom())
+      let verdict = ScenarioVerdicts(loaded: try sessions.workspace.factory.loadedCourse())
         .verdict(of: try request.string("id"), mayRun: !sessions.workspace.settings.isHosted)
       return ["text": .string(verdict?.text[request.language] ?? "")]
     case .preview:
@@ -188,7 +189,7 @@ package final class WebTutor {
   private func destination(of session: WebSession, for request: WebRequest) throws -> String? {
     let driver: SessionDriver<WebFrontEnd> = session.driver
     var target: (subcommand: String, arguments: [String])? = driver.frontEnd.destination.take()
-    switch driver.session.handover {
+    switch driver.session.asLesson?.handover {
     case .open(let id)?: target = ("learn", [id])
     case .practise(let kind, let words)?: target = (kind, words)
     case .quit?: target = ("lessons", [])
@@ -240,10 +241,11 @@ package final class WebTutor {
     }
     guard subcommand == "learn", let name = arguments.first else { return nil }
     let current: any Session = session.driver.session
-    guard name == current.lessonPosition?.lesson.id, !current.isStudying else {
+    guard name == current.asLesson?.lessonPosition?.lesson.id, current.asLesson?.isStudying != true
+    else {
       let id = String(name.prefix { $0 != "@" })
       let step = name.drop { $0 != "@" }
-      let course: Course = try sessions.workspace.factory.classroom().course
+      let course: Course = try sessions.workspace.factory.loadedCourse().course
       let key: SessionKey = sessions.workspace.target(
         of: .lesson(try CourseFiles.item(id, in: course).id + step))
       try sessions.checkReading(key)

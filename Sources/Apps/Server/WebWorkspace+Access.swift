@@ -2,6 +2,7 @@ import AppSupport
 import Assignments
 import Classroom
 import Driver
+import Scoring
 import TranscriptFormat
 
 /// Access rules: which sessions the assignments' schedules close, and where links to assigned
@@ -69,7 +70,7 @@ extension WebWorkspace {
   func closedItems(_ kind: SessionKey.Practice) -> [String: AssignmentWindow] {
     var items: [String: AssignmentWindow] = [:]
     guard settings.isHosted, kind == .quiz || kind == .exam else { return items }
-    for assignment in courseAssignments where assignment.file.mode == kind.rawValue {
+    for assignment in courseAssignments where assignment.file.mode == kind.mode {
       let window: AssignmentWindow = statedWindow(of: assignment)
       guard window.closesPractice else { continue }
       for id in assignment.items { items[id] = window }

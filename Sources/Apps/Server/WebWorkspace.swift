@@ -51,7 +51,7 @@ struct WebWorkspace {
   init(_ settings: WebSettings) throws {
     self.settings = settings
     factory = SessionFactory(lessons: settings.lessons)
-    _ = try factory.classroom()
+    _ = try factory.loadedCourse()
     assignments = AssignmentFolder(
       settings.assignments, course: factory, isTrial: settings.classFolder != nil)
     files = FileStore(folder: ProgressFiles(learner: settings.learner).folder + "/files")
@@ -64,7 +64,7 @@ struct WebWorkspace {
   private func work(_ key: SessionKey) throws -> Work {
     switch key {
     case .lesson(let name):
-      let course: Course = try factory.classroom().course
+      let course: Course = try factory.loadedCourse().course
       let id = String(name.prefix { $0 != "@" })
       guard let item = course.present.first(where: { $0.id == id }) else { throw WebError.notFound }
       return Work(
@@ -78,7 +78,8 @@ struct WebWorkspace {
       let assignment: AssignmentFolder.Assignment = try assignments.find(id)
       let window: AssignmentWindow = window(of: assignment)
       return Work(
-        factory: assignment.factory, progress: progress(of: assignment), name: assignment.file.mode,
+        factory: assignment.factory, progress: progress(of: assignment),
+        name: assignment.file.mode.rawValue,
         title: window.title, window: window)
     }
   }
@@ -119,7 +120,7 @@ struct WebWorkspace {
   /// has the pictures and the answers of `why` that an exam refuses.
   func pageSource(of key: SessionKey) throws -> (String, String?) {
     let attempt: ProgressFiles.Attempt = try releasedAttempt(of: key)
-    if attempt.transcript.start?.kind == "exam", !attempt.isComplete {
+    if attempt.transcript.start?.kind == .exam, !attempt.isComplete {
       throw WebError.examInProgress
     }
     return (attempt.text, try work(key).factory.folder)
@@ -136,7 +137,7 @@ struct WebWorkspace {
   func open(_ key: SessionKey, for request: WebRequest) throws -> WebSession {
     let work: Work = try work(key)
     var opener: Opener = try opener(key, work, PracticeChoice(), for: request)
-    if let file = work.assignment, file.mode != "lesson" {
+    if let file = work.assignment, file.mode != .lesson {
       // A link must not start an exam's clock.
       opener.plan = {
         try work.window?.checkInput()
@@ -160,12 +161,13 @@ struct WebWorkspace {
     let planner = SessionPlanner(
       factory: work.factory, profile: Self.profile(request), language: request.language,
       learner: settings.learner)
+    let kind: SessionMode = if case .practice(let practice) = key { practice.mode } else { .lesson }
     var start: SessionStart =
-      work.assignment.map(planner.start) ?? planner.start(work.name, .emptyObject, seed: 1)
+      work.assignment.map(planner.start) ?? planner.start(kind, .emptyObject, seed: 1)
     if case .lesson(let name) = key {
-      let classroom: LoadedCourse = try work.factory.classroom()
-      let lesson: Lesson = try classroom.lesson(String(name.prefix { $0 != "@" }))
-      start = planner.start("lesson", LoadedCourse.setup(lesson), seed: 1)
+      let loaded: LoadedCourse = try work.factory.loadedCourse()
+      let lesson: Lesson = try loaded.lesson(String(name.prefix { $0 != "@" }))
+      start = planner.start(.lesson, LoadedCourse.setup(lesson), seed: 1)
       if let at = name.firstIndex(of: "@") {
         try start.begin(at: String(name[at...].dropFirst()), of: lesson)
       }
@@ -174,7 +176,7 @@ struct WebWorkspace {
       try ProgressReport(factory, settings.learner, request.language).inform(&start.settings)
     }
     start.settings.withholdsSolutions = work.window?.solutionsRelease != nil
-    let isProctored: Bool = settings.isHosted && work.assignment?.mode == "exam"
+    let isProctored: Bool = settings.isHosted && work.assignment?.mode == .exam
     let frontEnd = WebFrontEnd(settings, files: isProctored ? nil : files)
     frontEnd.columns = request.columns
     var header = CastHeader(planner.profile, command: "kubestep web")
@@ -225,13 +227,13 @@ struct WebWorkspace {
         words: Message(
           "This cluster is yours to experiment with. Type a kubectl or docker command, or `help`.",
           "这个集群可以随意尝试。请输入 kubectl 或 docker 命令，或输入 `help`。")[language])
-    } else if work.assignment == nil, !driver.session.isStudying,
-      let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
+    } else if work.assignment == nil, driver.session.asLesson?.isStudying != true,
+      let advice = driver.session.asLesson?.lessonPosition?.lesson.prerequisiteAdvice(
         completed: driver.session.sessionSettings.completed)
     {
       frontEnd.say(words: advice[language])
     }
-    if case .lesson = key, let id = driver.session.lessonPosition?.lesson.id,
+    if case .lesson = key, let id = driver.session.asLesson?.lessonPosition?.lesson.id,
       courseAssignments.contains(where: { $0.file.work == .lesson(id) })
     {
       frontEnd.say(

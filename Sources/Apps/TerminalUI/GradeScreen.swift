@@ -100,7 +100,7 @@ package struct GradeScreen {
     let mistakes: Int = moments.count(where: \.isMistake)
     let help: Int = moments.count(where: \.isHelp)
     let facts: [String] = [
-      grade.learner, grade.lesson.isEmpty ? grade.kind : grade.lesson,
+      grade.learner, grade.lesson.isEmpty ? grade.kindName : grade.lesson,
       hasTimes ? Self.duration(grade.time) : "",
       screen.tr("mistakes: \(mistakes)", "错误 \(mistakes) 次"),
       screen.tr("help: \(help)", "求助 \(help) 次"),

@@ -50,7 +50,7 @@ package final class TerminalFrontEnd: FrontEnd {
     switch refusal {
     case .assignmentOpenElsewhere:
       ExitError(Text("this assignment is open in another window", "这份作业已在另一个窗口中打开"))
-    case .openElsewhere(kind: "exam"):
+    case .openElsewhere(kind: .exam):
       ExitError(
         Text(
           "your exam is open in another window; continue or quit it there, or add --fresh to start a new one",
@@ -152,7 +152,8 @@ extension TerminalOpener {
   ) {
     self.init(
       frontEnd: TerminalFrontEnd(profile), factory: factory,
-      header: CastHeader(profile, command: "kubestep \(command ?? start.kind)"), start: start,
+      header: CastHeader(profile, command: "kubestep \(command ?? start.kind.rawValue)"),
+      start: start,
       progress: progress, record: record)
   }
 }

@@ -34,9 +34,10 @@ struct FrameChanges: Sendable {
       let typingTime = earlierSession.console.settings.typingTime
       return earlierSnapshot.world.now + (earlierSnapshot.timeline.isInPast ? .zero : typingTime)
     }
-    start = session.walkStart ?? earlier?.0.walkStart ?? typedAt ?? snapshot.world.now
-    let pause = session.pausedChange
-    let earlierPause = earlier?.0.pausedChange
+    start =
+      session.asLesson?.walkStart ?? earlier?.0.asLesson?.walkStart ?? typedAt ?? snapshot.world.now
+    let pause = session.asLesson?.pausedChange
+    let earlierPause = earlier?.0.asLesson?.pausedChange
     let shown: VisibleChange? = snapshot.steppedChange ?? pause?.change
     let before: VisibleChange? = earlier?.1.steppedChange ?? earlierPause?.change
     self.snapshot = snapshot

@@ -41,7 +41,7 @@ package struct FrameTrack {
       .prefix { $0.frame.session.itemIndex == session.itemIndex }
     var frames: [NumberedFrame] = Array(recent.reversed())
     let hops: [Int] = recent.prefix { $0.isAtPause(of: latest) }.compactMap(\.lessonHop)
-    lastHop = session.shownWalkPause == nil || latest.lessonHop == nil ? nil : hops.max()
+    lastHop = session.asLesson?.shownWalkPause == nil || latest.lessonHop == nil ? nil : hops.max()
     // While the learner is in the past, the track still ends at the present.
     if session.isLookingBack,
       let present = frames.lastIndex(where: { !$0.frame.session.isLookingBack }),
@@ -114,7 +114,7 @@ package struct FrameTrack {
   /// Whether the page may type a line to move in time. In other modes, it could count as an answer.
   private var canMove: Bool { [.sandbox, .lesson].contains(session.mode) }
   private var isInTask: Bool {
-    session.lessonPosition?.step.kind == .task
+    session.asLesson?.lessonPosition?.step.kind == .task
   }
 
   /// `SessionTrack` in `Data/js/types/viewer.d.ts`.
@@ -124,10 +124,10 @@ package struct FrameTrack {
       tree["index"] = stop.index.map { Value.int(Int64($0)) }
       return tree
     }
-    let isFree: Bool = session.mode == .sandbox || session.isOnDetour
+    let isFree: Bool = session.mode == .sandbox || session.asLesson?.isOnDetour == true
     var tree: Value = [
       "stops": .array(trees), "prompt": .int(Int64(promptStop)), "canMove": .bool(canMove),
-      "canAdvance": .bool(isInTask || isFree && session.shownWalkPause == nil),
+      "canAdvance": .bool(isInTask || isFree && session.asLesson?.shownWalkPause == nil),
       "isTracing": .bool(session.console.debugger.traceWalk != nil),
     ]
     tree["lastHop"] = lastHop.map { Value.int(Int64($0)) }
@@ -150,7 +150,7 @@ package struct FrameTrack {
       number != promptStop
     else { return nil }
     if number == stops.count - 1, session.isLookingBack, !session.isElsewhere,
-      session.shownWalkPause == nil
+      session.asLesson?.shownWalkPause == nil
     {
       return "exit"
     }
@@ -181,7 +181,7 @@ package struct FrameTrack {
 extension NumberedFrame {
   /// Whether both frames show the same pause of a walk, or neither shows one.
   fileprivate func isAtPause(of other: NumberedFrame) -> Bool {
-    frame.session.shownWalkPause?.id == other.frame.session.shownWalkPause?.id
+    frame.session.asLesson?.shownWalkPause?.id == other.frame.session.asLesson?.shownWalkPause?.id
   }
 
   /// The current hop of a packet trace that the lesson started; nil for the learner's own trace.

@@ -89,11 +89,11 @@ package struct TranscriptPage {
   }
 
   package var html: String {
-    let kinds: [String: Text] = [
-      "sandbox": Text("Sandbox", "沙箱"), "quiz": Text("Quiz", "测验"), "exam": Text("Exam", "考试"),
-      "interview": Text("Interview", "面试"),
+    let kinds: [SessionMode: Text] = [
+      .sandbox: Text("Sandbox", "沙箱"), .quiz: Text("Quiz", "测验"), .exam: Text("Exam", "考试"),
+      .interview: Text("Interview", "面试"),
     ]
-    let untitled: String = kinds[transcript.start?.kind ?? ""]?[language] ?? "kubestep"
+    let untitled: String = transcript.start.flatMap { kinds[$0.kind] }?[language] ?? "kubestep"
     let name = transcript.header.title.isEmpty ? untitled : transcript.header.title
     let title = TerminalSanitizer.line(String(name.unicodeScalars.prefix(200)))
     let learner = String((transcript.start?.learner ?? "").unicodeScalars.prefix(100))

@@ -34,14 +34,14 @@ struct ViewChoice: Sendable {
     }
     let command: Command? = Command(in: session, since: earlier)
     let isSameScreen: Bool =
-      earlier.shownWalkPause?.id == session.shownWalkPause?.id
-      && earlier.showsResult == session.showsResult
+      earlier.asLesson?.shownWalkPause?.id == session.asLesson?.shownWalkPause?.id
+      && earlier.asLesson?.showsResult == session.asLesson?.showsResult
     guard isSameScreen else {
       self.init(opening: session)
       stage = old.stage
       hasRunCommand = old.hasRunCommand
       // Between the pauses of a walk, the commands are the tutor's.
-      if let command, command.hasChanges, session.lessonPosition?.step.kind == .task {
+      if let command, command.hasChanges, session.asLesson?.lessonPosition?.step.kind == .task {
         highlight(command.subjects)
       }
       return
@@ -59,11 +59,11 @@ struct ViewChoice: Sendable {
   }
 
   private init(opening session: any Session) {
-    guard let lesson = session.lessonPosition?.lesson else {
+    guard let lesson = session.asLesson?.lessonPosition?.lesson else {
       isFocused = session.builtConsole?.world.isLaboratory != true
       return
     }
-    let named: SceneKind? = session.namedScene
+    let named: SceneKind? = session.asLesson?.namedScene
     isFocused = named == .focus
     overview = (isFocused ? nil : named) ?? lesson.scene(ofStep: session.itemIndex)
     let focus: Focus = session.focus
@@ -102,7 +102,7 @@ struct ViewChoice: Sendable {
       return
     }
     let traffic: [RequestTally] =
-      session.hidesTraffic || now.steppedChange != nil || !now.continues(before)
+      session.asLesson?.hidesTraffic == true || now.steppedChange != nil || !now.continues(before)
       ? [] : now.traffic(since: before.trafficMark)
     let initial = ViewChoice(opening: session)
     var needsFocus: Bool = true
@@ -126,9 +126,9 @@ struct ViewChoice: Sendable {
     focus.stage = sessionFocus.stage
     focus.stage.latest = stage.latest
     focus.stage.earlier = stage.earlier
-    focus.stage.streams = !session.hidesStream
+    focus.stage.streams = session.asLesson?.hidesStream != true
     guard requested == nil else { return focus }
-    focus.stage.goal = session.goalTraffic
+    focus.stage.goal = session.asLesson?.goalTraffic
     // The step's own request may succeed although the goal's fails.
     if focus.stage.goal?.isMet == false { focus.framing?.subjects.removeAll(where: \.sendsRequest) }
     return focus

@@ -106,12 +106,12 @@ package struct ViewFrame: Sendable {
     tree["isNewWorld"] = earlier != nil && previousSnapshotOfWorld == nil ? true : nil
     let lacksSubject: Bool =
       session.quizQuestion.map { $0.world == nil || !illustrator.hasWorkloads }
-      ?? session.lacksSubject
+      ?? session.asLesson?.lacksSubject == true
     tree["isBlank"] = lacksSubject && !choice.hasRunCommand ? true : nil
-    tree["part"] = session.lessonPosition.map {
+    tree["part"] = session.asLesson?.lessonPosition.map {
       .int(Int64($0.lesson.partRange(ofStep: session.itemIndex).lowerBound))
     }
-    tree["pause"] = session.shownWalkPause.map { .string($0.id) }
+    tree["pause"] = session.asLesson?.shownWalkPause.map { .string($0.id) }
     changes?.add(to: &tree, language)
     return tree
   }
@@ -152,7 +152,7 @@ package struct ViewFrame: Sendable {
   /// The state from which this frame's visible changes start; nil if a hidden setup came between.
   private var visibleStart: (any Session)? {
     guard earlier?.itemIndex != session.itemIndex else { return earlier }
-    return session.beforeAutostart ?? (hasHiddenSetup ? nil : earlier)
+    return session.asLesson?.beforeAutostart ?? (hasHiddenSetup ? nil : earlier)
   }
 
   static func tree(of scenes: Scenes, at change: VisibleChange) -> Value {
@@ -186,7 +186,7 @@ package struct ViewFrame: Sendable {
   }
 
   private var step: Value {
-    guard let lesson = session.lessonPosition?.lesson else { return .null }
+    guard let lesson = session.asLesson?.lessonPosition?.lesson else { return .null }
     let index = session.itemIndex
     let id = lesson.steps[index].id
     return [
@@ -198,7 +198,7 @@ package struct ViewFrame: Sendable {
   /// The command whose effects the frame shows, whoever typed it. Hidden setup is never named.
   private var command: String {
     guard let previousSnapshot = visibleStart?.console.snapshot else { return "" }
-    let isWalk = session.lessonPosition?.step.kind == .walk
+    let isWalk = session.asLesson?.lessonPosition?.step.kind == .walk
     return snapshot.lastCommand(since: previousSnapshot, mayBeOlder: isWalk) ?? ""
   }
 
@@ -206,14 +206,16 @@ package struct ViewFrame: Sendable {
   /// own world.
   var previousSnapshotOfWorld: Snapshot? {
     guard let earlier, earlier.itemIndex != session.itemIndex else { return previousSnapshot }
-    let step = session.lessonPosition?.lesson.steps[session.itemIndex]
+    let step = session.asLesson?.lessonPosition?.lesson.steps[session.itemIndex]
     return step == nil || step?.world != nil ? nil : previousSnapshot
   }
 
   /// True when the input began a step or a question whose setup the learner does not see.
   private var hasHiddenSetup: Bool {
     guard let earlier, earlier.itemIndex != session.itemIndex else { return false }
-    guard let step = session.lessonPosition?.lesson.steps[session.itemIndex] else { return true }
+    guard let step = session.asLesson?.lessonPosition?.lesson.steps[session.itemIndex] else {
+      return true
+    }
     return step.world != nil || !step.before.isEmpty
   }
 }

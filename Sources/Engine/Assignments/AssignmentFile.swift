@@ -65,15 +65,15 @@ package struct AssignmentFile: Sendable {
     guard (1...100).contains(id.count) else {
       throw try root.required("id").problem("expected 1 to 100 characters")
     }
-    let modes = ["lesson", "quiz", "exam"].filter { root[$0] != nil }
-    guard modes.count == 1, let entry = root[modes[0]] else {
+    let modes: [SessionMode] = [.lesson, .quiz, .exam].filter { root[$0.rawValue] != nil }
+    guard modes.count == 1, let entry = root[modes[0].rawValue] else {
       throw root.problem("an assignment needs exactly one of lesson, quiz and exam")
     }
     workLine = entry.line
     let work: Work
     switch modes[0] {
-    case "lesson": work = .lesson(try entry.word())
-    case "quiz":
+    case .lesson: work = .lesson(try entry.word())
+    case .quiz:
       try entry.only("topics", "count", "folder")
       work = .quiz(
         topics: try entry["topics"]?.words() ?? [],
@@ -87,7 +87,7 @@ package struct AssignmentFile: Sendable {
     }
     passMark = try root["pass"].mapping(Self.passMark) ?? .standard(for: modes[0])
     self.work = work
-    attempts = try root["attempts"]?.integer(in: 1...100) ?? (modes[0] == "lesson" ? nil : 1)
+    attempts = try root["attempts"]?.integer(in: 1...100) ?? (modes[0] == .lesson ? nil : 1)
     folder = try entry["folder"]?.word()
     title = try root["title"].mapping(Self.title)
     schedule = try Schedule(root, zone: zone)
@@ -99,7 +99,7 @@ package struct AssignmentFile: Sendable {
     latePenalty = try root["latePenalty"]?.integer(in: 0...100)
     accommodations = try (root["accommodations"]?.list() ?? []).mapping {
       entry throws(LessonProblem) in
-      try Accommodation(entry, isExam: modes[0] == "exam", zone: zone)
+      try Accommodation(entry, isExam: modes[0] == .exam, zone: zone)
     }
     decisions = try (root["decisions"]?.list() ?? []).mapping(Decision.init)
     fullCredit = try root["fullCredit"]?.words() ?? []
@@ -124,12 +124,11 @@ package struct AssignmentFile: Sendable {
       .compactMapValues(Decision.init(merging:))
   }
 
-  /// `lesson`, `quiz` or `exam`.
-  package var mode: String {
+  package var mode: SessionMode {
     switch work {
-    case .lesson: "lesson"
-    case .quiz: "quiz"
-    case .exam: "exam"
+    case .lesson: .lesson
+    case .quiz: .quiz
+    case .exam: .exam
     }
   }
 
@@ -218,8 +217,8 @@ extension Entry {
 
 extension PassMark {
   /// The default for a lesson, quiz, interview or exam.
-  package static func standard(for mode: String) -> PassMark {
-    mode == "exam" ? PassMark(percent: PracticeDefaults.examPassMark) : .lesson
+  package static func standard(for mode: SessionMode) -> PassMark {
+    mode == .exam ? PassMark(percent: PracticeDefaults.examPassMark) : .lesson
   }
 
   /// Reads `75` or `75%`.

@@ -42,7 +42,7 @@ package struct RecordedResult: Hashable, Sendable {
   }
 
   private mutating func readHistory(of transcript: Transcript) {
-    let isExam: Bool = transcript.start?.kind == "exam"
+    let isExam: Bool = transcript.start?.kind == .exam
     var scores: [String: Int] = [:]
     var wasFinished: Bool = false
     for (index, line) in transcript.lines.enumerated() {

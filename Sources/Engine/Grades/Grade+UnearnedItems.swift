@@ -21,7 +21,7 @@ extension Grade {
     }
     if lines == 0 {
       add(.unfinished, "nothing was typed", "没有任何输入")
-    } else if kind == "exam", !history.clock.isFinished {
+    } else if kind == .exam, !history.clock.isFinished {
       add(.unfinished, "not submitted, so graded as at its time limit", "没有交卷，已按到达时限时的状态评分")
     } else if !isCompleted {
       let item: String = step ?? items.first { $0.outcome == .open }?.id ?? ""

@@ -49,8 +49,8 @@ package struct Grade: Hashable, Sendable {
   package var problemExitCode: Int32?
   package var flags: [GradeFlag] = []
 
-  /// The kind of session, such as `lesson` or `exam`.
-  package var kind: String = ""
+  /// Nil if the file is unreadable.
+  package var kind: SessionMode?
   /// The student ID that the transcript records.
   package var learner: String = ""
   /// The roster ID and name of the student who submitted the file.

@@ -6,7 +6,9 @@ import Tree
 package enum Format1 {
   /// Converts the start record; nil for any other record.
   static func start(_ record: Value, columns: Int) -> SessionStart? {
-    guard let mode = record["mode"]?.string, ["lesson", "sandbox"].contains(mode) else {
+    guard let mode = record["mode"]?.string.flatMap(SessionMode.init),
+      [.lesson, .sandbox].contains(mode)
+    else {
       return nil
     }
     var setup = Value.emptyObject
@@ -18,7 +20,7 @@ package enum Format1 {
     let language = record["lang"]?.string.flatMap(Language.init(rawValue:)) ?? .english
     var start = SessionStart(
       kind: mode, setup: setup,
-      surroundings: SessionSettings(language: language, columns: min(columns, 10_000)),
+      settings: SessionSettings(language: language, columns: min(columns, 10_000)),
       seed: record["seed"]?.string.flatMap { UInt64($0) } ?? 1)
     start.provenance.engine = record["engine"]?.string ?? ""
     start.provenance.build = ""

@@ -133,8 +133,8 @@ package struct LineRecord: Hashable, Sendable {
     self.init(line: line, asked: asked, time: time)
     self.exit = exit
     if let around = tree["around"] {
-      guard let surroundings = SessionSettings(around) else { return nil }
-      self.settings = surroundings
+      guard let settings = SessionSettings(around) else { return nil }
+      self.settings = settings
     }
     if let rounds = tree["interrupted"] {
       guard let number = rounds.int, number >= 0 else { return nil }

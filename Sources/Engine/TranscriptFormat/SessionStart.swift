@@ -9,8 +9,7 @@ package struct SessionStart: Hashable, Sendable {
   package static let format: Int64 = 2
 
   package var provenance = Provenance()
-  /// `sandbox`, `lesson`, `quiz`, `interview` or `exam`.
-  package var kind: String
+  package var kind: SessionMode
   /// The setup for this kind of session: a sandbox's whole world, or a lesson's name and version.
   package var setup: Value
   package var settings: SessionSettings
@@ -32,15 +31,15 @@ package struct SessionStart: Hashable, Sendable {
   /// The attempt number from which the seed was derived.
   package var attempt: Int { setup["attempt"]?.int.map { Int(clamping: $0) } ?? 1 }
   /// True if the session can continue from its recorded results when its inputs no longer earn them.
-  package var canRestart: Bool { ["lesson", "quiz"].contains(kind) }
+  package var canRestart: Bool { [.lesson, .quiz].contains(kind) }
 
   package init(
-    kind: String, setup: Value = .emptyObject, surroundings: SessionSettings = SessionSettings(),
+    kind: SessionMode, setup: Value = .emptyObject, settings: SessionSettings = SessionSettings(),
     seed: UInt64 = 1
   ) {
     self.kind = kind
     self.setup = setup
-    self.settings = surroundings
+    self.settings = settings
     self.seed = seed
   }
 
@@ -51,7 +50,7 @@ package struct SessionStart: Hashable, Sendable {
   package var tree: Value {
     var tree: Value = [
       "what": "start", "format": .int(Self.format),
-      "kind": .string(kind), "setup": setup, "around": settings.tree,
+      "kind": .string(kind.rawValue), "setup": setup, "around": settings.tree,
       "seed": .string(String(seed)),
     ]
     if !learner.isEmpty { tree["learner"] = .string(learner) }
@@ -61,13 +60,14 @@ package struct SessionStart: Hashable, Sendable {
   }
 
   init?(_ tree: Value) {
-    guard tree["format"]?.int == Self.format, let kind = tree["kind"]?.string,
+    guard tree["format"]?.int == Self.format,
+      let kind = tree["kind"]?.string.flatMap(SessionMode.init),
       let setup = tree["setup"], let settings = tree["around"].flatMap(SessionSettings.init),
       let seed = tree["seed"]?.string.flatMap({ UInt64($0) })
     else { return nil }
-    self.init(kind: kind, setup: setup, surroundings: settings, seed: seed)
+    self.init(kind: kind, setup: setup, settings: settings, seed: seed)
     // Before 0.8.0, a person's interview had the order that a piped one still has.
-    if kind == "interview", tree["around"]?["scoring"]?.int ?? 0 < 4 {
+    if kind == .interview, tree["around"]?["scoring"]?.int ?? 0 < 4 {
       self.settings.isInteractive = false
     }
     provenance = Provenance(tree)

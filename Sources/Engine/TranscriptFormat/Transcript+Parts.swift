@@ -15,7 +15,7 @@ extension Transcript {
   package var items: [ScoredItem] { parts.last.map(items(in:)) ?? [] }
 
   /// True for an exam that has inputs, and was left without being submitted.
-  package var isUnsubmittedExam: Bool { start?.kind == "exam" && !lines.isEmpty && !isFinished }
+  package var isUnsubmittedExam: Bool { start?.kind == .exam && !lines.isEmpty && !isFinished }
 
   /// The scored items that the record claims; nil for an unsubmitted exam without provisional points.
   package var claimedItems: [ScoredItem]? { isUnsubmittedExam ? provisionalItems : items }

@@ -3,9 +3,9 @@ import Snapshots
 
 extension Console {
   /// The directory traversal, if any, that is waiting for this file from the real disk.
-  package func walk(waitingFor path: String) -> DiskWalk? {
-    if case .looking(let look) = running.activity { return look.world.walk(waitingFor: path) }
-    return world.walk(waitingFor: path)
+  package func traversal(waitingFor path: String) -> DiskTraversal? {
+    if case .looking(let look) = running.activity { return look.world.traversal(waitingFor: path) }
+    return world.traversal(waitingFor: path)
   }
 
   /// Runs each line to its end, without access to the real disk, and discards the output.

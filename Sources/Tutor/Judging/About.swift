@@ -13,7 +13,6 @@
 // For `kubestep check`, the Paths folder validates an author's field paths against the schemas.
 //
 // Terms:
-// - Scene: the state that is judged, which is a console with its last line. See `Check.Scene`.
 // - Subject: the part of the world that a check examines. See `CheckSubject`.
 // - Tree: a JSON-like `Value`.
 // - Record: an object in the API server's store.

@@ -59,20 +59,20 @@ package struct Check: Sendable {
   package var commands: [CheckedCommand] { body.commands }
   package var needsClusterDNS: Bool? { body.needsClusterDNS }
 
-  package func differences(in scene: Scene, _ cache: inout OutputCache) -> [Difference] {
-    body.differences(in: scene, &cache)
+  package func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    body.differences(in: judged, &cache)
   }
 
-  package func defaultGoal(in scene: Scene) -> Text { body.defaultGoal(in: scene) }
+  package func defaultGoal(in judged: JudgedState) -> Text { body.defaultGoal(in: judged) }
 }
 
 extension [Check] {
-  package func allHold(in scene: Check.Scene) -> Bool {
-    var cache: Check.OutputCache = [:]
-    return allHold(in: scene, &cache)
+  package func allHold(in judged: JudgedState) -> Bool {
+    var cache: OutputCache = [:]
+    return allHold(in: judged, &cache)
   }
 
-  package func allHold(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    allSatisfy { $0.body.holds(in: scene, &cache) }
+  package func allHold(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    allSatisfy { $0.body.holds(in: judged, &cache) }
   }
 }

@@ -35,10 +35,10 @@ package enum CheckSubject: Sendable {
   ///
   /// - Parameter view: turns a stored object into its tree.
   package func trees(
-    in scene: Check.Scene, path: String?, _ cache: inout Check.OutputCache,
+    in judged: JudgedState, path: String?, _ cache: inout OutputCache,
     view: (any Record) -> Value
   ) -> [Value] {
-    let console = scene.console
+    let console = judged.console
     func narrow(_ tree: Value) -> Value {
       path.map { CheckPath($0).value(in: tree) ?? .null } ?? tree
     }
@@ -60,10 +60,10 @@ package enum CheckSubject: Sendable {
     case .quota(let namespace): return [narrow(console.quota(of: namespace))]
     case .request(let target, let source, let host):
       guard let prefix = Self.commandPrefix(source, console) else { return [] }
-      return [narrow(Self.response(target, host, prefix, scene, &cache))]
-    case .computed(let subject): return subject.tree(in: scene).map { [$0] } ?? []
+      return [narrow(Self.response(target, host, prefix, judged, &cache))]
+    case .computed(let subject): return subject.tree(in: judged).map { [$0] } ?? []
     case .output(let line):
-      let text: String = scene.result(of: line, &cache)
+      let text: String = judged.result(of: line, &cache)
       return [narrow(text.jsonDocument ?? .string(text))]
     }
   }
@@ -83,18 +83,18 @@ package enum CheckSubject: Sendable {
 
   /// Sends the request. The result has `connected`, and for an HTTP response, `status` and `body`.
   private static func response(
-    _ target: String, _ host: String?, _ prefix: String, _ scene: Check.Scene,
-    _ cache: inout Check.OutputCache
+    _ target: String, _ host: String?, _ prefix: String, _ judged: JudgedState,
+    _ cache: inout OutputCache
   ) -> Value {
     guard target.contains("://") else {
       let address = target.split(separator: ":").joined(separator: " ")
       return [
-        "connected": .bool(scene.output(of: "\(prefix)nc -z -w 2 \(address)", &cache).exit == 0)
+        "connected": .bool(judged.output(of: "\(prefix)nc -z -w 2 \(address)", &cache).exit == 0)
       ]
     }
     let header = host.map { " -H " + shellQuoted("Host: " + $0) } ?? ""
     let line = "\(prefix)curl -sk -m 3 -w '%{http_code}'\(header) \(shellQuoted(target))"
-    let out = scene.output(of: line, &cache).out
+    let out = judged.output(of: line, &cache).out
     guard let status = Int64(out.suffix(3)), status > 0 else { return ["connected": false] }
     return ["connected": true, "status": .int(status), "body": .string(out.dropLast(3).trimmed)]
   }

@@ -13,24 +13,24 @@ protocol CheckType: Sendable {
   static func key(in entry: Entry) -> String?
   init(_ entry: Entry, key: String) throws(LessonProblem)
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool
   /// What the check expects and finds, whether it holds or not.
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference]
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference]
   /// The goal's description if the author wrote none. It must show no path, pattern or command.
-  func defaultGoal(in scene: Check.Scene) -> Text
+  func defaultGoal(in judged: JudgedState) -> Text
   /// A description of the check for lesson authors; nil to show its YAML instead.
   var text: String? { get }
 
   /// The root cause of the check's failure, as `why` would explain it.
   ///
   /// - Parameter line: the command that the check ran, if any.
-  func cause(in scene: Check.Scene, line: String?) -> CheckCause?
+  func cause(in judged: JudgedState, line: String?) -> CheckCause?
   /// The object that the learner should look at when the check fails.
   var objectName: String? { get }
   /// The author's commands whose output the check reads.
   var commands: [CheckedCommand] { get }
   /// The check's commands that send network requests, which a picture can draw.
-  func requestLines(in scene: Check.Scene) -> [String]
+  func requestLines(in judged: JudgedState) -> [String]
   /// Whether the check resolves a name inside the cluster; nil if only running it can tell.
   var needsClusterDNS: Bool? { get }
 }
@@ -39,10 +39,10 @@ extension CheckType {
   static var options: [String] { [] }
   static func key(in entry: Entry) -> String? { keys.first { entry[$0] != nil } }
   var text: String? { nil }
-  func cause(in scene: Check.Scene, line: String?) -> CheckCause? { nil }
+  func cause(in judged: JudgedState, line: String?) -> CheckCause? { nil }
   var objectName: String? { nil }
   var commands: [CheckedCommand] { [] }
-  func requestLines(in scene: Check.Scene) -> [String] { clientLines }
+  func requestLines(in judged: JudgedState) -> [String] { clientLines }
   var needsClusterDNS: Bool? { nil }
 
   /// The entries of `commands` that run a network client.

@@ -4,7 +4,7 @@ import Tree
 /// A single request would test only one case.
 package protocol ComputedSubject: Sendable {
   /// Nil if the subject does not exist.
-  func tree(in scene: Check.Scene) -> Value?
+  func tree(in judged: JudgedState) -> Value?
   /// Describes a tree that fails the check; nil to compare it with the check's pattern.
   func difference(in tree: Value) -> Difference?
 }

@@ -15,20 +15,20 @@ package struct Outlook {
   private static let confirmations: [Int] = [25, 70]
 
   private let start: (time: Instant, events: Int)
-  private var samples: [(seconds: Int, scene: Check.Scene)] = []
+  private var samples: [(seconds: Int, judged: JudgedState)] = []
   /// The time of the last sample, in seconds.
   private var horizon: Int = 0
   /// The state after the longest wait.
-  package private(set) var end: Check.Scene
+  package private(set) var end: JudgedState
 
-  package init(_ scene: Check.Scene) {
-    start = (scene.console.world.now, scene.console.eventCount)
-    end = scene.detached
+  package init(_ judged: JudgedState) {
+    start = (judged.console.world.now, judged.console.eventCount)
+    end = judged.detached
     end.lastLine = "sleep"
     end.lastExit = 0
     // An exponential back-off is about as long as the failure has lasted, so only an old task can
     // need the long wait.
-    let isOld: Bool = scene.beginning.console.world.now + .seconds(600) <= start.time
+    let isOld: Bool = judged.beginning.console.world.now + .seconds(600) <= start.time
     for seconds in Self.usualWaits + (isOld ? [Self.longWait] : []) {
       end = advancing(end, to: seconds)
       horizon = seconds
@@ -37,32 +37,32 @@ package struct Outlook {
   }
 
   /// Later states, in which a result that holds at `end` must still hold.
-  package var laterScenes: [Check.Scene] {
-    var scene: Check.Scene = end
+  package var laterStates: [JudgedState] {
+    var judged: JudgedState = end
     return Self.confirmations.map { seconds in
-      scene = advancing(scene, to: horizon + seconds)
-      return scene
+      judged = advancing(judged, to: horizon + seconds)
+      return judged
     }
   }
 
   /// A wait after which the checks hold and keep holding; nil if waiting is not enough.
   package func seconds(until checks: [Check]) -> Int? {
-    guard checks.areMet(in: end), laterScenes.allSatisfy({ checks.areMet(in: $0) }) else {
+    guard checks.areMet(in: end), laterStates.allSatisfy({ checks.areMet(in: $0) }) else {
       return nil
     }
     var shortest: Int = horizon
     for sample in samples.dropLast().reversed() {
-      guard checks.areMet(in: sample.scene) else { break }
+      guard checks.areMet(in: sample.judged) else { break }
       shortest = sample.seconds
     }
     return shortest
   }
 
-  private func advancing(_ scene: Check.Scene, to seconds: Int) -> Check.Scene {
-    var scene: Check.Scene = scene
+  private func advancing(_ judged: JudgedState, to seconds: Int) -> JudgedState {
+    var judged: JudgedState = judged
     // This bounds the work for a cluster under load.
-    let budget: Int = 20_000 + 100 * seconds - (scene.console.eventCount - start.events)
-    scene.console.run(toward: start.time + .seconds(Int64(seconds)), atMost: budget)
-    return scene
+    let budget: Int = 20_000 + 100 * seconds - (judged.console.eventCount - start.events)
+    judged.console.run(toward: start.time + .seconds(Int64(seconds)), atMost: budget)
+    return judged
   }
 }

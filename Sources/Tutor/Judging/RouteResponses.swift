@@ -28,18 +28,18 @@ struct RouteResponses: ComputedSubject {
     exception = try path("except")
   }
 
-  func tree(in scene: Check.Scene) -> Value? {
+  func tree(in judged: JudgedState) -> Value? {
     let address: String? =
       target.contains("/")
-      ? scene.console.tree(of: target)?["status"]?.list("addresses").first?.text("value") : target
-    let paths: [String] = paths(in: scene.console)
+      ? judged.console.tree(of: target)?["status"]?.list("addresses").first?.text("value") : target
+    let paths: [String] = paths(in: judged.console)
     guard let address, !paths.isEmpty else { return nil }
-    var cache: Check.OutputCache = [:]
+    var cache: OutputCache = [:]
     return .array(
       paths.map { path in
         let request: CheckSubject = .request("http://" + address + path, from: nil, host: host)
         var response: Value =
-          request.trees(in: scene, path: nil, &cache) { $0.tree }.first ?? .emptyObject
+          request.trees(in: judged, path: nil, &cache) { $0.tree }.first ?? .emptyObject
         response["path"] = .string(path)
         response["request"] = .string("http://" + address + path)
         response["host"] = host.map(Value.string)

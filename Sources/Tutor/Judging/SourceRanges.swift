@@ -8,8 +8,8 @@ struct SourceRanges: ComputedSubject {
 
   private static let annotation: String = "service.beta.kubernetes.io/load-balancer-source-ranges"
 
-  func tree(in scene: Check.Scene) -> Value? {
-    guard let tree = scene.console.tree(of: service) else { return nil }
+  func tree(in judged: JudgedState) -> Value? {
+    guard let tree = judged.console.tree(of: service) else { return nil }
     var texts: [String] = tree["spec"]?.strings("loadBalancerSourceRanges") ?? []
     // The annotation applies only when the field is not set.
     if texts.isEmpty {

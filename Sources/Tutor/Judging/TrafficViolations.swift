@@ -39,16 +39,16 @@ struct TrafficViolations: ComputedSubject {
     }
   }
 
-  func tree(in scene: Check.Scene) -> Value? {
+  func tree(in judged: JudgedState) -> Value? {
     let selection = ObjectSelection(kind: "networkpolicies", namespace: namespace, selector: "")
-    let policies: [Policy] = (scene.console.records(selection) ?? []).compactMap { record in
+    let policies: [Policy] = (judged.console.records(selection) ?? []).compactMap { record in
       guard let policy = record as? Object<NetworkPolicy>,
-        let rules = TrafficRule.rules(of: policy, isIngress: isIngress, scene.console)
+        let rules = TrafficRule.rules(of: policy, isIngress: isIngress, judged.console)
       else { return nil }
       return (policy.namespace, Selector(policy.spec.podSelector), rules)
     }
     guard let classes = ([pods] + policies.map(\.pods)).labelClasses(),
-      let peers = Self.peers(for: required + permitted + policies.flatMap(\.rules), scene.console)
+      let peers = Self.peers(for: required + permitted + policies.flatMap(\.rules), judged.console)
     else { return "too many different selectors" }
     // If `namespace` is `*`, that entry represents the namespaces that have no policy.
     for name in Set([namespace] + policies.map(\.namespace)).sorted() {

@@ -15,8 +15,8 @@ struct UnexpectedGrantees: ComputedSubject {
     }
   }
 
-  func tree(in scene: Check.Scene) -> Value? {
-    scene.console.grants(since: scene.beginning.console).map { grants in
+  func tree(in judged: JudgedState) -> Value? {
+    judged.console.grants(since: judged.beginning.console).map { grants in
       .array(grants.filter { !expected.contains(where: $0.isFor) }.map { .string($0.subject) })
     }
   }

@@ -32,10 +32,10 @@ package struct PracticeContext: Sendable {
   /// The output that the driver has not taken yet.
   var output: [Span] = []
 
-  package init(_ surroundings: SessionSettings, isPaced: Bool = true) {
+  package init(_ settings: SessionSettings, isPaced: Bool = true) {
     foreground = Self.emptyConsole
     self.isPaced = isPaced
-    self.sessionSettings = surroundings
+    self.sessionSettings = settings
   }
 
   package init(language: Language) { self.init(SessionSettings(language: language)) }
@@ -183,7 +183,7 @@ package struct PracticeContext: Sendable {
   private static let notTaught = Text(
     "You missed a point that no lesson teaches.", "有丢分的知识点是课程没有讲到的。")
 
-  var values: LiveValues { LiveValues(scene: Check.Scene(console), score: Score(), step: "") }
+  var values: LiveValues { LiveValues(judged: JudgedState(console), score: Score(), step: "") }
 
   /// Like `values`, but builds a pending world only if the text has live values or commands.
   func values(for prose: Prose) -> LiveValues {
@@ -192,7 +192,7 @@ package struct PracticeContext: Sendable {
       return block.inlines.contains { if case .live = $0 { true } else { false } }
     }
     return quotesWorld && !isHeadless
-      ? values : LiveValues(scene: Check.Scene(foreground), score: Score(), step: "")
+      ? values : LiveValues(judged: JudgedState(foreground), score: Score(), step: "")
   }
 
   // MARK: Lines

@@ -21,7 +21,7 @@ enum EarlierReading {
   /// The input to replay instead of the recorded one; nil if the recorded one still has the same
   /// meaning.
   static func replacement(
-    for record: LineRecord, in session: some ReplayableSession, provenance: Provenance?
+    for record: LineRecord, in session: some Session, provenance: Provenance?
   ) -> String? {
     let answer = session.answer(in: record.line)
     let isControlWord = ControlWord.find(record.line) != nil
@@ -38,7 +38,7 @@ enum EarlierReading {
       return "answer = " + recorded
     }
     // A prediction at a pause leaves no item in the record, but it is an answer.
-    if answer != nil, session.isPredictingAtPause { return nil }
+    if answer != nil, session.asLesson?.isPredictingAtPause == true { return nil }
     // The line now reads as an answer, but it was not an attempt when it was typed.
     if answer != nil { return ignored }
     // Releases before 0.5.0 recorded no build, and ignored most of today's control words.
@@ -57,7 +57,7 @@ enum EarlierReading {
   /// A list of key points that earns a recorded self-assessment; nil if the recorded line does. Up to
   /// 0.10.0, a line could also accept or correct a proposed list.
   private static func selfAssessment(
-    scoring item: ScoredItem, as line: String, in session: some ReplayableSession
+    scoring item: ScoredItem, as line: String, in session: some Session
   ) -> String? {
     let lists: [String] = [line, "none"] + (1...9).map { "1-\($0)" }
     let list: String? = lists.first {

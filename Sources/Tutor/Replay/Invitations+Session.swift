@@ -18,7 +18,7 @@ extension Invitations {
 
   /// Adds the commands of a session's lesson, exam tasks or current question.
   package mutating func add(contentOf session: any Session) {
-    var tasks: [TaskSpec] = session.tasks.map(\.assignment)
+    var tasks: [TaskSpec] = (session.asExam?.tasks ?? []).map(\.assignment)
     switch session.quizQuestion?.content {
     case .task(let task)?: tasks.append(task)
     case .question(let question)?: lines.formUnion(question.experiment)
@@ -28,7 +28,7 @@ extension Invitations {
       lines.formUnion(
         task.solution + task.alternativeSolutions.joined() + task.attempts.flatMap(\.lines))
     }
-    guard let lesson = session.lessonPosition?.lesson else { return }
+    guard let lesson = session.asLesson?.lessonPosition?.lesson else { return }
     for step in lesson.steps {
       lines.formUnion(lesson.commands(quotedIn: step))
       if case .task(let task) = step.content {
@@ -54,7 +54,7 @@ extension Invitations {
       || old.answer(in: line) != nil
     {
       inputs.insert(index)
-    } else if index < Self.diagnosedInputs, new.anticipates(line, after: old) {
+    } else if index < Self.diagnosedInputs, new.asLesson?.anticipates(line, after: old) == true {
       inputs.insert(index)
     }
   }

@@ -17,7 +17,7 @@ package struct Recorder: Sendable {
   private var lastEventTime: Int64
   /// The settings as of the last record. A line records them only if they have changed, or after
   /// an upgrade, so that an earlier release refuses the lines that follow.
-  private var surroundings: SessionSettings?
+  private var settings: SessionSettings?
   /// The prompt that is waiting for input, and when it appeared.
   private var prompt: (text: String, time: Int64)?
   /// The record of the line that is running.
@@ -57,12 +57,12 @@ package struct Recorder: Sendable {
   }
 
   private init(
-    _ chain: HashChain, _ startTime: Int64, _ lastEventTime: Int64, _ surroundings: SessionSettings
+    _ chain: HashChain, _ startTime: Int64, _ lastEventTime: Int64, _ settings: SessionSettings
   ) {
     self.chain = chain
     self.startTime = startTime
     self.lastEventTime = lastEventTime
-    self.surroundings = surroundings
+    self.settings = settings
   }
 
   private mutating func event(_ code: String, _ data: String, at now: Int64) -> String {
@@ -87,7 +87,7 @@ package struct Recorder: Sendable {
   /// Notes that the session is waiting for a line, and returns its prompt.
   package mutating func beginPrompt(_ session: inout any Session, at now: Int64) -> String {
     let time = max(0, now - startTime)
-    session.setElapsedTime(to: time)
+    session.asExam?.setElapsedTime(to: time)
     let text = session.prompt
     prompt = (text, time)
     return text
@@ -95,7 +95,7 @@ package struct Recorder: Sendable {
 
   /// Raises an exam's time limit.
   package mutating func extend(_ session: inout any Session, toMinutes limit: Int) {
-    session.extend(toMinutes: limit)
+    session.asExam?.extend(toMinutes: limit)
     extendedMinutes = limit
     prompt?.text = session.prompt
   }
@@ -109,7 +109,7 @@ package struct Recorder: Sendable {
     guard let (text, asked) = prompt else { return [] }
     prompt = nil
     var record = LineRecord(line: line, asked: asked, time: max(asked, now - startTime))
-    if session.sessionSettings != surroundings { record.settings = session.sessionSettings }
+    if session.sessionSettings != settings { record.settings = session.sessionSettings }
     record.interpretedAnswer = reading
     record.unscoredAnswers = unscoredAnswers
     unscoredAnswers = []
@@ -119,16 +119,16 @@ package struct Recorder: Sendable {
     record.date = date
     record.minutes = extendedMinutes.take()
     record.request = request
-    record.step = session.stepID
+    record.step = session.asLesson?.stepID
     record.headingBefore = newHeading(of: session)
     choices = session.openChoices
     self.record = record
-    session.setElapsedTime(to: record.time)
+    session.asExam?.setElapsedTime(to: record.time)
     return output(text + line + "\n", at: now)
   }
 
   /// The session's heading, unless it is the one that was recorded last.
-  private mutating func newHeading(of session: some ScoredSession) -> Heading? {
+  private mutating func newHeading(of session: some Session) -> Heading? {
     guard let shown = session.heading, shown != heading else { return nil }
     heading = shown
     return shown
@@ -145,7 +145,7 @@ package struct Recorder: Sendable {
     _ text: String, typed line: String, reply: String, _ session: any Session, at now: Int64
   ) -> [String] {
     let screen: String = (session.prompt + line + "\n" + reply).withoutCarriageReturns
-    var record: Value = QuestionRecord(text: text, step: session.stepID).tree
+    var record: Value = QuestionRecord(text: text, step: session.asLesson?.stepID).tree
     record["what"] = "question"
     record["bytes"] = .int(Int64(screen.utf8.count))
     return output(screen, at: now) + [seal(record, at: now)]
@@ -177,10 +177,10 @@ package struct Recorder: Sendable {
   package mutating func abandoned() { record?.isAbandoned = true }
 
   /// Records the result of the finished line.
-  package mutating func finished(_ session: some ScoredSession, at now: Int64) -> [String] {
+  package mutating func finished(_ session: some Session, at now: Int64) -> [String] {
     guard var record else { return [] }
     self.record = nil
-    surroundings = session.sessionSettings
+    settings = session.sessionSettings
     record.storeResult(session, &tally)
     record.heading = newHeading(of: session)
     record.choices = choices.filter { record.lettersOfWrongAnswer.contains($0.key) }
@@ -194,7 +194,7 @@ package struct Recorder: Sendable {
     to provenance: Provenance, isRestart: Bool, at now: Int64
   ) -> [String] {
     if isRestart { tally = Tally() }
-    surroundings = nil
+    settings = nil
     return [seal(provenance.added(to: ["what": "upgrade", "restart": .bool(isRestart)]), at: now)]
   }
 
@@ -219,12 +219,12 @@ extension LineRecord {
   }
 
   /// Stores the line's result: exit status, changed items and completion.
-  mutating func storeResult(_ session: some ScoredSession, _ tally: inout Tally) {
+  mutating func storeResult(_ session: some Session, _ tally: inout Tally) {
     exit = session.exit
     let all = session.items
     items = tally.changes(all)
-    missedGuess = session.missedGuess
-    missedMarks = session.reportedMisses
+    missedGuess = session.asLesson?.missedGuess
+    missedMarks = (session.asExam?.reportedMisses ?? [])
     isComplete = !all.isEmpty && session.isComplete
     isFinished = !all.isEmpty && session.isFinished
   }

@@ -67,7 +67,7 @@ package struct Replay: Sendable {
     deferredFiles = DeferredFiles(transcript)
     lines = transcript.lines[part?.range ?? 0..<0]
     played = lines.startIndex
-    if let part, let lesson = session.lessonPosition?.lesson {
+    if let part, let lesson = session.asLesson?.lessonPosition?.lesson {
       stepIDs = transcript.stepIDs(in: part, lessonSteps: lesson.steps.map(\.id))
     } else {
       stepIDs = lines.map { _ in nil }
@@ -89,9 +89,9 @@ package struct Replay: Sendable {
 
   /// Skips the `load` commands that a lesson runs by itself, which are slow and change only the
   /// screen. The screen of an affected input is not compared.
-  package mutating func omitLoads() { session.shortcuts?.omittedLoads = 0 }
+  package mutating func omitLoads() { session.asLesson?.shortcuts?.omittedLoads = 0 }
 
-  private var omittedLoads: Int? { isHeadless ? nil : session.shortcuts?.omittedLoads }
+  private var omittedLoads: Int? { isHeadless ? nil : session.asLesson?.shortcuts?.omittedLoads }
 
   /// Replays the next input and returns its output; nil at the end, or if `isStopped` returns true.
   package mutating func next(unless isStopped: () -> Bool = { false }) -> String? {
@@ -100,22 +100,23 @@ package struct Replay: Sendable {
     let record = line.record
     if played > lines.startIndex { screen = "" }
     // Restore the recorded settings, step and clock, and note the state to compare with afterward.
-    if var surroundings = record.settings {
-      surroundings.isHeadless = isHeadless
-      session.sessionSettings = surroundings
+    if var settings = record.settings {
+      settings.isHeadless = isHeadless
+      session.sessionSettings = settings
     }
-    let stepIsOpen = stepIDs[played - lines.startIndex].map { session.skipAhead(to: $0) } ?? true
+    let stepIsOpen =
+      stepIDs[played - lines.startIndex].flatMap { session.asLesson?.skipAhead(to: $0) } ?? true
     // A quiz that has closed a question early waits for the recording.
     let isAhead: Bool = closedQuestions.map { session.items.closedIDs.count > $0.count } ?? false
-    let viewed = session.viewedSolutions
+    let viewed = (session.asLesson?.viewedSolutions ?? [])
     let wasFinished = session.isFinished
-    let step = session.stepID
-    let clusterSeconds: Int? = session.examStatus?.clusterSeconds
+    let step = session.asLesson?.stepID
+    let clusterSeconds: Int? = session.asExam?.examStatus?.clusterSeconds
     let loads: Int? = omittedLoads
-    if let minutes = record.minutes { session.extend(toMinutes: minutes) }
-    session.setElapsedTime(to: record.promptTime)
+    if let minutes = record.minutes { session.asExam?.extend(toMinutes: minutes) }
+    session.asExam?.setElapsedTime(to: record.promptTime)
     if !isHeadless { screen += session.prompt + record.line + "\n" }
-    session.setElapsedTime(to: record.time)
+    session.asExam?.setElapsedTime(to: record.time)
     spans = []
     // A submitted exam accepts no more input.
     if stepIsOpen, !isAhead, !record.isAbandoned, !(session.isOver && session.mode == .exam) {
@@ -126,17 +127,18 @@ package struct Replay: Sendable {
     played += 1
     screen = record.isAbandoned ? line.screen : screen + text
     let isWithheld: Bool = session.sessionSettings.withholdsSolutions
-    for step in session.viewedSolutions where !isWithheld && !viewed.contains(step) {
+    for step in (session.asLesson?.viewedSolutions ?? [])
+    where !isWithheld && !viewed.contains(step) {
       viewedSolutions.append((step, played))
     }
-    if session.stepID != step { numbers = GeneratedNumbers() }
+    if session.asLesson?.stepID != step { numbers = GeneratedNumbers() }
     // Compare with the recording, and note whether this input affected the grade.
     let before = tally.score
     let hasScreen: Bool = !isHeadless && omittedLoads == loads
     compare(line, hasScreen: hasScreen)
     if translatesNames, hasScreen { learn(recorded: line.splitScreen.output, replayed: text) }
     if let clusterSeconds {
-      let isCommand: Bool = session.examStatus?.clusterSeconds != clusterSeconds
+      let isCommand: Bool = session.asExam?.examStatus?.clusterSeconds != clusterSeconds
       if isCommand, !record.line.allSatisfy(\.isWhitespace) { lastScoringInput = played }
       if isCommand, hasScreen, commandDivergence == nil {
         commandDivergence = Divergence(
@@ -160,11 +162,11 @@ package struct Replay: Sendable {
   /// check simulates minutes and only adds advice, so it runs only if the screen differs from the
   /// recording without it.
   package mutating func nextTrustingScreen() {
-    if divergence == nil, session.shortcuts != nil {
+    if divergence == nil, session.asLesson?.shortcuts != nil {
       var trial: Replay = self
-      trial.session.shortcuts?.omitsOutlook = true
+      trial.session.asLesson?.shortcuts?.omitsOutlook = true
       _ = trial.next()
-      trial.session.shortcuts?.omitsOutlook = false
+      trial.session.asLesson?.shortcuts?.omitsOutlook = false
       if trial.divergence == nil { return self = trial }
     }
     _ = next()
@@ -186,11 +188,11 @@ package struct Replay: Sendable {
     for file in record.files where WorkstationFiles.formerDiskFiles.contains(file.path) {
       if let text = file.text { session.supply(file: file.path, text, problem: "") }
     }
-    let text: String = input(of: record)
+    let input: SessionInput = input(of: record)
     let cutoff: Cutoff? = cutoff(of: line)
     if cutoff != nil { session.endLine(at: cutoff) }
     defer { if cutoff != nil { session.endLine(at: nil) } }
-    session.submit(text)
+    session.submit(input: input)
     var files = record.files[...]
     var edits = record.edits[...]
     var bytesUntilInterrupt: Int?
@@ -269,11 +271,17 @@ package struct Replay: Sendable {
       node: { FileNode(rows.contains($0 + "/") ? .folder : .text("")) }, text: { _ in nil })
   }
 
-  /// The line to submit for a record, adapted to this engine's answer reader and generated names.
-  private mutating func input(of record: LineRecord) -> String {
-    if let reading = record.interpretedAnswer, session.answer(in: reading) != nil {
-      return translatesNames ? names.translated(reading) : reading
+  /// What to submit for a record, adapted to this engine's answer reader and generated names.
+  private mutating func input(of record: LineRecord) -> SessionInput {
+    if let reading = record.interpretedAnswer.map({ translatesNames ? names.translated($0) : $0 }),
+      let words = session.answer(in: reading)
+    {
+      return .answer(SessionInput.Answer(words: words, text: reading))
     }
+    return .line(line(of: record))
+  }
+
+  private mutating func line(of record: LineRecord) -> String {
     guard translatesNames else { return record.line }
     if hasRecordedResults, !isFromThisEngine,
       let line = EarlierReading.replacement(for: record, in: session, provenance: provenance)

@@ -7,13 +7,13 @@ import Testing
 import TranscriptFormat
 
 @MainActor @Suite struct CommandTableTests {
-  @Test(arguments: ["sandbox", "lesson", "quiz", "interview", "exam"])
-  func everyRowIsDispatchedListedAndCompleted(_ kind: String) throws {
+  @Test(arguments: [SessionMode.sandbox, .lesson, .quiz, .interview, .exam])
+  func everyRowIsDispatchedListedAndCompleted(_ kind: SessionMode) throws {
     let start = try Repository.start(kind)
     var session = try Repository.factory.session(start, "")
     session.sessionSettings.columns = 200
     // While a question is open, `answer` is read as an answer.
-    if kind == "quiz" { session.submit("skip") }
+    if kind == .quiz { session.submit("skip") }
     _ = session.takeSpans()
     check(session, start)
   }
@@ -65,18 +65,22 @@ import TranscriptFormat
       var expected = session
       action(&expected, "")
       #expect(output == expected.takeText(), comment)
-      #expect(driver.session.handover == expected.handover, comment)
+      #expect(driver.session.asLesson?.handover == expected.asLesson?.handover, comment)
     }
   }
 
-  @Test(arguments: [
-    ("sandbox", "help op", ["open"]), ("sandbox", "unplug node-", ["node-1", "node-2", "node-3"]),
-    ("sandbox", "view ", ["off"]),
-    ("sandbox", "stop kube-s", ["kube-scheduler"]), ("sandbox", "kubectl sca", ["scale"]),
-    ("lesson", "open sel", ["selectors"]), ("lesson", "glossary kubele", ["kubelet"]),
-    ("quiz", "lang z", ["zh-Hans"]), ("quiz", "rewi", ["rewind"]), ("exam", "rewi", []),
-    ("exam", "task", ["task", "tasks"]), ("interview", "kubect", []),
-  ]) func completes(_ kind: String, _ line: String, _ expected: [String]) throws {
+  @Test(
+    arguments: [
+      (.sandbox, "help op", ["open"]), (.sandbox, "unplug node-", ["node-1", "node-2", "node-3"]),
+      (.sandbox, "view ", ["off"]),
+      (.sandbox, "stop kube-s", ["kube-scheduler"]), (.sandbox, "kubectl sca", ["scale"]),
+      (.lesson, "open sel", ["selectors"]), (.lesson, "glossary kubele", ["kubelet"]),
+      (.quiz, "lang z", ["zh-Hans"]), (.quiz, "rewi", ["rewind"]), (.exam, "rewi", []),
+      (.exam, "task", ["task", "tasks"]), (.interview, "kubect", []),
+    ] as [(SessionMode, String, [String])]) func completes(
+      _ kind: SessionMode, _ line: String, _ expected: [String]
+    ) throws
+  {
     let session = try Repository.factory.session(Repository.start(kind), "")
     let offered = session.completions(line, cursor: line.utf8.count, builtIn: .empty).map(\.text)
     #expect(offered.filter { !$0.contains("@") } == expected)

@@ -40,7 +40,7 @@ import TranscriptFormat
   }
 
   @Test func filesEditsAndInterruptsReplay() throws {
-    let start = try Repository.start("sandbox")
+    let start = try Repository.start(.sandbox)
     let transcript = try record(start) { driver in
       let front = driver.frontEnd
       front.isInteractive = true
@@ -63,7 +63,7 @@ import TranscriptFormat
   }
 
   @Test func aContinuedLineIsOneInput() throws {
-    let transcript = try record(Repository.start("sandbox")) { driver in
+    let transcript = try record(Repository.start(.sandbox)) { driver in
       #expect(driver.type(.line("echo 'a")).prompt == "> ")
       #expect(driver.type(.line("b'")).output == "a\nb\n")
       driver.type(.line("echo 'canceled"))
@@ -73,7 +73,7 @@ import TranscriptFormat
   }
 
   @Test func leavingAnExamNeedsConfirmation() throws {
-    let transcript = try record(Repository.start("exam")) { driver in
+    let transcript = try record(Repository.start(.exam)) { driver in
       driver.frontEnd.isInteractive = true
       #expect(driver.type(.end).prompt == "Quit kubestep? (yes or no) ")
       #expect(driver.type(.line("no")).output == "The exam continues.\n")

@@ -6,6 +6,7 @@ import Foundation
 import LessonContent
 import Lessons
 import Messages
+import Scoring
 import TranscriptFormat
 
 @testable import DiskReading
@@ -69,16 +70,16 @@ enum Repository {
   static var factory: SessionFactory { SessionFactory(lessons: root + "/lessons") }
 
   /// The start of a short session of a kind.
-  static func start(_ kind: String) throws -> SessionStart {
-    let classroom = try factory.classroom()
+  static func start(_ kind: SessionMode) throws -> SessionStart {
+    let loaded = try factory.loadedCourse()
     var start = SessionStart(kind: kind, setup: ["world": WorldSetup.standard.tree])
-    if kind == "lesson" { start.setup = LoadedCourse.setup(try classroom.lesson("selectors")) }
-    guard !["sandbox", "lesson"].contains(kind) else { return start }
-    let practice = try classroom.practice(for: kind)
+    if kind == .lesson { start.setup = LoadedCourse.setup(try loaded.lesson("selectors")) }
+    guard ![.sandbox, .lesson].contains(kind) else { return start }
+    let practice = try loaded.practice(for: kind)
     let ids =
       switch kind {
-      case "quiz": ["not-equal"]
-      case "exam": practice.tasks.map(\.id)
+      case .quiz: ["not-equal"]
+      case .exam: practice.tasks.map(\.id)
       default: try practice.interviewQuestions().map(\.id)
       }
     start.setup = SessionFactory.setup(chosen: Array(ids.prefix(2)), isPaced: true)

@@ -48,7 +48,7 @@ private struct SimulatedClass {
     }
     var grade = Grade("")
     grade.learner = id
-    grade.kind = "quiz"
+    grade.kind = .quiz
     grade.assignment = "work"
     grade.lines = 4
     grade.isCompleted = true

@@ -70,7 +70,7 @@ import Web
   }
 
   @Test func anExamShowsTheWorldOfEachTask() throws {
-    let practice = try Practice(FrameRecording.course, for: "exam")
+    let practice = try Practice(FrameRecording.course, for: .exam)
     let tasks = practice.tasks.prefix(2).map(\.id)
     var run = FrameRecording(
       try Exam(

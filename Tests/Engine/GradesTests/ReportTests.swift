@@ -10,7 +10,7 @@ import Tree
   private static let grade: Grade = {
     var grade = Grade("a,b.cast")
     grade.seed = "1"
-    grade.kind = "lesson"
+    grade.kind = .lesson
     grade.lesson = "selectors"
     grade.learner = "=1+1\n</testsuite>| otto \"\u{1B}[2J"
     grade.lines = 3

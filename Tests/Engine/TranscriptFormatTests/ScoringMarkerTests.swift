@@ -26,7 +26,7 @@ import Tree
   }
 
   @Test func anEarlyInterviewHasThePipedOrder() {
-    #expect(start("interview", scoring: 3)?.settings.isInteractive == false)
-    #expect(start("interview", scoring: 4)?.settings.isInteractive == true)
+    #expect(start(.interview, scoring: 3)?.settings.isInteractive == false)
+    #expect(start(.interview, scoring: 4)?.settings.isInteractive == true)
   }
 }

@@ -34,7 +34,7 @@ import Testing
     // Here every mark depends on the prohibition.
     let exempt = ["etcd-restore"]
     var count = 0
-    for template in try Practice(files, for: "exam").tasks where !exempt.contains(template.id) {
+    for template in try Practice(files, for: .exam).tasks where !exempt.contains(template.id) {
       let task = try ExamTask(template, seed: 7)
       let text = task.ask[.english].flatMap(\.inlines).map(\.words).joined().lowercased()
         .replacing("don't need", with: "").replacing("don't fit", with: "")

@@ -4,7 +4,7 @@ import Testing
 
 /// What an exam draws from the built-in tasks.
 struct DrawTests {
-  private static let bank = Result { try Practice(SmallLesson.course, for: "exam") }
+  private static let bank = Result { try Practice(SmallLesson.course, for: .exam) }
 
   private static let administration: Set<String> = [
     "cluster-upgrade", "kubeadm-init", "join-a-worker", "etcd-backup", "etcd-restore",

@@ -7,7 +7,7 @@ import Testing
   private let stage = PracticeContext(language: .english)
 
   @Test func aQualifiedAnswerIsAskedAgain() throws {
-    let practice = try Practice(SmallLesson.course, for: "quiz")
+    let practice = try Practice(SmallLesson.course, for: .quiz)
     var quiz = try Quiz(practice, asking: ["hpa-unknown"], seed: 7, on: stage)
     quiz.type("too many HTTP requests")
     #expect(quiz.results.isEmpty)
@@ -29,7 +29,7 @@ import Testing
     let files = [
       "practice.yaml": "format: 1\ntasks: [small/tasks.yaml]\n", "small/tasks.yaml": tasks,
     ]
-    let practice = try Practice(LessonFiles(isStrict: false) { files[$0] }, for: "exam")
+    let practice = try Practice(LessonFiles(isStrict: false) { files[$0] }, for: .exam)
     var exam = try Exam(practice, setting: ["warned"], seed: 1, minutes: 10, on: stage)
     for line in ["echo 5 > count", "submit", "yes"] where !exam.isOver { exam.type(line) }
     #expect(exam.results?.map(\.share) == [1_000])

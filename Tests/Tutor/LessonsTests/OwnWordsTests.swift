@@ -38,7 +38,7 @@ import Testing
         }
       }
     }
-    for question in try Practice(files, for: "interview").interviewQuestions() {
+    for question in try Practice(files, for: .interview).interviewQuestions() {
       for id in (1...4).map({ "\(question.id)/\($0)" }) {
         readers += Language.allCases.compactMap { question.reader(ofFollowUp: id, in: $0) }
       }

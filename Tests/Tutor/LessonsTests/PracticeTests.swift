@@ -82,7 +82,7 @@ import Testing
           items: [{text: one, line: one}, {text: two, line: two}, {text: three, line: three}]
       """
     let files = ["practice.yaml": "format: 1\nquestions: [q.yaml]\n", "q.yaml": questions]
-    let practice = try Practice(LessonFiles(isStrict: false) { files[$0] }, for: "quiz")
+    let practice = try Practice(LessonFiles(isStrict: false) { files[$0] }, for: .quiz)
     var quiz = try Quiz(
       practice, asking: ["unlisted"], seed: 7, on: PracticeContext(language: .english))
     quiz.type("answer a b c")

@@ -9,7 +9,7 @@ import Testing
 /// The built-in questions: how answers to them are read, and what their choices give away.
 @Suite struct QuizBankTests {
   private static let practice = Result<Practice, any Error> {
-    try Practice(SmallLesson.course, for: "quiz")
+    try Practice(SmallLesson.course, for: .quiz)
   }
   private static let bank = Result<[QuizQuestion], any Error> {
     let all: Practice = try practice.get()

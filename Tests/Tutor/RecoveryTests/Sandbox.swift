@@ -40,7 +40,7 @@ struct Sandbox {
     initial = console
     session = console
     safety = checksSafety ? Safety(console.world) : nil
-    (recorder, transcript) = Recorder.begin(CastHeader(), SessionStart(kind: "sandbox"), at: 0)
+    (recorder, transcript) = Recorder.begin(CastHeader(), SessionStart(kind: .sandbox), at: 0)
   }
 
   var console: Console { session.console }

@@ -21,7 +21,7 @@ enum SampleSession {
   }()
 
   static let start: SessionStart = {
-    var start = SessionStart(kind: "sandbox", setup: ["world": WorldSetup.standard.tree])
+    var start = SessionStart(kind: .sandbox, setup: ["world": WorldSetup.standard.tree])
     start.learner = "anna"
     return start
   }()

@@ -6,6 +6,7 @@ import LessonContent
 import LessonProofs
 import Messages
 import Platform
+import Scoring
 import Terminal
 
 /// `kubestep archive`: saves a revision of the course's grading rules, so that later edits do not
@@ -108,16 +109,16 @@ struct ArchiveCommand: ParsableCommand {
   }
 
   /// Checks the lessons and question banks to be archived, and stops with the findings if any fails.
-  private func verify(_ subjects: [String], in classroom: LoadedCourse) throws {
-    var names: [String] = classroom.course.present.map(\.id).filter {
+  private func verify(_ subjects: [String], in loaded: LoadedCourse) throws {
+    var names: [String] = loaded.course.present.map(\.id).filter {
       subjects.contains(Content.subject(ofLesson: $0))
     }
     if names.count < subjects.count, !names.contains("practice") { names.append("practice") }
     let course: CheckReport = try PracticeFiles.reading { () throws(LessonProblem) in
-      try CourseChecker(classroom.files).proofOfCourse()
+      try CourseChecker(loaded.files).proofOfCourse()
     }
     var report: String = course.text
-    let targets = names.map { ParallelCheck.Target(name: $0, folder: classroom.files.root).sharded }
+    let targets = names.map { ParallelCheck.Target(name: $0, folder: loaded.files.root).sharded }
     let status: Int32 = max(
       course.exitCode,
       try ParallelCheck(targets: targets, options: ["--lang=" + CLIMessages.language.rawValue]).run
@@ -136,18 +137,19 @@ struct ArchiveCommand: ParsableCommand {
   }
 
   /// A standalone lesson keeps its revisions in its own folder, so that they move with it.
-  private func archive(for content: Content, in classroom: LoadedCourse) -> LessonFiles {
-    let item = classroom.course.items.first { Content.subject(ofLesson: $0.id) == content.subject }
-    guard classroom.course.isStandalone, let item else { return classroom.files }
-    return classroom.files.subfolder(item.folder)
+  private func archive(for content: Content, in loaded: LoadedCourse) -> LessonFiles {
+    let item = loaded.course.items.first { Content.subject(ofLesson: $0.id) == content.subject }
+    guard loaded.course.isStandalone, let item else { return loaded.files }
+    return loaded.files.subfolder(item.folder)
   }
 
-  private func contents(of classroom: LoadedCourse) throws -> [Content] {
-    let lessons = try classroom.course.present.map {
-      Content(try classroom.lesson($0.id), in: classroom.files)
+  private func contents(of loaded: LoadedCourse) throws -> [Content] {
+    let lessons = try loaded.course.present.map {
+      Content(try loaded.lesson($0.id), in: loaded.files)
     }
-    guard Practice.exists(in: classroom.files) else { return lessons }
-    let modes = classroom.files.has("practice.yaml") ? ["quiz", "exam", "interview"] : ["quiz"]
-    return try lessons + modes.map { try Content(classroom.practice(), mode: $0) }
+    guard Practice.exists(in: loaded.files) else { return lessons }
+    let modes: [SessionMode] =
+      loaded.files.has("practice.yaml") ? [.quiz, .exam, .interview] : [.quiz]
+    return try lessons + modes.map { try Content(loaded.practice(), mode: $0) }
   }
 }

@@ -49,7 +49,7 @@ struct AssignmentCheck {
         }
         report(
           try .validated(
-            text, path: path, SessionFactory(sharing: try? course.classroom(), folder: lessons)),
+            text, path: path, SessionFactory(sharing: try? course.loadedCourse(), folder: lessons)),
           path: path)
       } catch {
         let error = ExitError(error)
@@ -68,14 +68,15 @@ struct AssignmentCheck {
       [file.timeZoneWarning, undeliveredTime(in: file, path: path)].compactMap(\.self)
       + file.ineffectiveEntries
     for warning in warnings { Output.write("warn  \(path): \(warning[CLIMessages.language])\n") }
-    let work: String = if case .lesson(let id) = file.work { "lesson " + id } else { file.mode }
+    let work: String =
+      if case .lesson(let id) = file.work { "lesson " + id } else { file.mode.rawValue }
     Output.write("ok    \(path): \(file.id), \(work)\n")
   }
 
   /// `kubestep start` reads no roster, so only a class server gives a student the roster's extra time.
   private func undeliveredTime(in file: AssignmentFile, path: String) -> Text? {
     let ids: [String] = file.enrollment.students.filter { $0.extraTime > 0 }.map(\.id)
-    guard file.mode == "exam", !ids.isEmpty, ReplayCache(besideAssignment: path) == nil else {
+    guard file.mode == .exam, !ids.isEmpty, ReplayCache(besideAssignment: path) == nil else {
       return nil
     }
     let names: String = (ids.prefix(5) + (ids.count > 5 ? ["…"] : [])).joined(separator: ", ")

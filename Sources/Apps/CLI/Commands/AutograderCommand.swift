@@ -55,7 +55,7 @@ struct AutograderCommand: ParsableCommand {
       assignment: text, roster: explicitRoster?.text,
       classRoster: try ClassRoster(besideAssignment: assignment)?.roster.text,
       zone: file.zone.name ?? file.localDeadline.flatMap { _ in SystemTimeZone.localName },
-      classroom: try factory.classroom(),
+      loaded: try factory.loadedCourse(),
       settings: GradescopeSettings(
         points: points, visibility: visibility, language: CLIMessages.language))
     try package.write(to: output)

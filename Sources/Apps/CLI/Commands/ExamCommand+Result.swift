@@ -13,7 +13,7 @@ extension ExamCommand {
   @MainActor func showResult(_ name: String, _ factory: SessionFactory, _ language: Language) throws
   {
     let exams: [ExamResult] = ProgressFiles(learner: learner)
-      .exams(of: try factory.classroom().course, language)
+      .exams(of: try factory.loadedCourse().course, language)
     guard !exams.isEmpty else {
       throw ExitError(
         Text(
@@ -52,7 +52,9 @@ extension ExamCommand {
   @MainActor private func replay(
     _ attempt: ProgressFiles.Attempt, _ factory: SessionFactory, _ language: Language
   ) throws -> (any Session)? {
-    guard let session = try Resumption(attempt, factory, language)?.session else { return nil }
+    let session: any Session
+    do { session = try Resumption(attempt, factory, language).session } catch is Resumption.Failure
+    { return nil }
     return session.items.hasSamePoints(as: attempt.transcript.items) ? session : nil
   }
 
@@ -64,10 +66,10 @@ extension ExamCommand {
     guard task < saved.missedMarks.count,
       var exam = try? factory.session(saved.start, saved.path)
     else { return nil }
-    exam.skipTasks(except: task)
+    exam.asExam?.skipTasks(except: task)
     var replay = Replay(transcript, session: exam)
     replay.finish()
-    let missed: [Int]? = replay.session.reportedMisses.dropFirst(task).first
+    let missed: [Int]? = (replay.session.asExam?.reportedMisses ?? []).dropFirst(task).first
     return missed == saved.missedMarks[task] ? replay.session : nil
   }
 

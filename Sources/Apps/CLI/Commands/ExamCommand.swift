@@ -89,7 +89,7 @@ struct ExamCommand: ParsableCommand {
           "--task needs --result; to set the number of tasks, use --tasks",
           "--task 需要与 --result 连用；设置题目数量请用 --tasks"))
     }
-    let practice = try factory.classroom().practice(for: "exam")
+    let practice = try factory.loadedCourse().practice(for: .exam)
     let profile = TerminalProfile.current()
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.randomSeed : 1)
     if list { return try show(practice, seed, language) }
@@ -108,7 +108,7 @@ struct ExamCommand: ParsableCommand {
     let driver = try open(opener, profile, language)
     if json { driver.frontEnd.sink = { _ in } }
     if solve {
-      for line in driver.session.referenceInputs ?? [] { driver.take(line) }
+      for line in driver.session.asExam?.referenceInputs ?? [] { driver.take(line) }
       _ = driver.end()
     } else {
       driver.run(historyName: "exam.history", endsWith: profile.isInputTerminal ? nil : "submit")
@@ -133,7 +133,7 @@ struct ExamCommand: ParsableCommand {
   @MainActor private func open(
     _ opener: TerminalOpener, _ profile: TerminalProfile, _ language: Language
   ) throws -> TerminalDriver {
-    let practice = try opener.factory.classroom().practice(for: "exam")
+    let practice = try opener.factory.loadedCourse().practice(for: .exam)
     // Resume only an exam that matches the options. Otherwise, start the requested one.
     let isRequested = { (saved: SessionStart) -> Bool in
       guard saved.seed == seed ?? saved.seed, saved.minutes == minutes ?? saved.minutes,

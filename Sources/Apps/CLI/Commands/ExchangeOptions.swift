@@ -45,7 +45,7 @@ struct ExchangeOptions: ParsableArguments {
       try QuestionExchange.write(try QuestionExchange.read(imported, language), as: format)
       return true
     }
-    let practice = try importedQuestions(language)?.practice ?? factory.classroom().practice()
+    let practice = try importedQuestions(language)?.practice ?? factory.loadedCourse().practice()
     let seed = seed ?? (TerminalProfile.current().isInputTerminal ? PracticeFiles.randomSeed : 1)
     guard let chosen = practice.choose(topics: topics, count: .max, seed: seed) else {
       throw ExitError(

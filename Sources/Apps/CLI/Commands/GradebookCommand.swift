@@ -53,7 +53,7 @@ struct GradebookCommand: ParsableCommand {
     }.map { assignmentsFolder + "/" + $0 }
     let destination = try ReportDestination(path: output, inputs: inputs)
     let course = SessionFactory(lessons: lessons)
-    _ = try course.classroom()
+    _ = try course.loadedCourse()
     let grades = ClassGrades(root: Disk.realPath(folder) ?? folder, course: course)
     grades.cache.acquire()
     let (valid, broken): ([AssignmentFolder.Assignment], [String]) = grades.assignments.current()

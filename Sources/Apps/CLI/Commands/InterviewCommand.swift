@@ -89,7 +89,7 @@ struct InterviewCommand: ParsableCommand {
         Text("--json needs --list or --follow-ups", "--json 需要与 --list 或 --follow-ups 一起使用"))
     }
     let factory = SessionFactory(lessons: lessons)
-    let classroom = try factory.classroom()
+    let loaded = try factory.loadedCourse()
     let profile = TerminalProfile.current()
     let printsSheet = list || export != nil
     let memory = ReviewFile(
@@ -99,9 +99,9 @@ struct InterviewCommand: ParsableCommand {
     let choice = InterviewChoice(
       subjects: subjects, ids: ids, all: all, count: count, learner: learner, onlyReached: reached)
     let (questions, note) = try choice.questions(
-      in: classroom, memory.schedule, seed: seed, pacedBy: isPaced ? sessionSeed : nil, language)
+      in: loaded, memory.schedule, seed: seed, pacedBy: isPaced ? sessionSeed : nil, language)
     if printsSheet {
-      let sheet = InterviewSheet(questions, course: classroom.course, language: language)
+      let sheet = InterviewSheet(questions, course: loaded.course, language: language)
       if json { return Output.write(sheet.tree.json(escapingHTML: false) + "\n") }
       return Output.write(list ? sheet.list : sheet.markdown)
     }

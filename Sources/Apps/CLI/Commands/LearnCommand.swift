@@ -59,8 +59,8 @@ struct LearnCommand: ParsableCommand {
     let profile = TerminalProfile.current()
     let language = try Languages.chosen(lang, lessons: lessons)
     let factory = SessionFactory(lessons: lessons)
-    let course = try factory.classroom().course
-    let lesson = try lesson ?? factory.classroom().namedLesson
+    let course = try factory.loadedCourse().course
+    let lesson = try lesson ?? factory.loadedCourse().namedLesson
     let isInteractive = profile.isInputTerminal
     let progress =
       isInteractive || learner != nil ? ProgressFiles(learner: learner, course: course) : nil
@@ -89,11 +89,11 @@ struct LearnCommand: ParsableCommand {
     var origin: (lesson: String, record: String?)?
     try view.start(language)
     while let id = name {
-      let found = try factory.classroom().lesson(String(id.prefix { $0 != "@" }))
+      let found = try factory.loadedCourse().lesson(String(id.prefix { $0 != "@" }))
       step = step ?? id.split(separator: "@").dropFirst().first.map(String.init)
       var start: SessionStart = SessionPlanner(
         factory: factory, profile: profile, language: language, learner: learner
-      ).start("lesson", LoadedCourse.setup(found), seed: seed)
+      ).start(.lesson, LoadedCourse.setup(found), seed: seed)
       if let step { try start.begin(at: step, of: found) }
       report?.inform(&start.settings)
       start.settings.passMark = pass ?? .lesson
@@ -128,22 +128,24 @@ struct LearnCommand: ParsableCommand {
       name = nil
       // The ending of a failed lesson offers `open` as the way to start over.
       isRetrying =
-        session.handover == .open(found.id) && session.isComplete && status != 0 && step == nil
-      if session.handover == .results, let origin {
+        session.asLesson?.handover == .open(found.id) && session.isComplete && status != 0
+        && step == nil
+      if session.asLesson?.handover == .results, let origin {
         name = origin.lesson
         record = origin.record
         step = nil
         isReturning = true
-      } else if session.handover == .results {
+      } else if session.asLesson?.handover == .results {
         runSubcommand("progress", [], session.language)
-      } else if case .practise(let kind, let arguments)? = session.handover, isInteractive {
+      } else if case .practise(let kind, let arguments)? = session.asLesson?.handover, isInteractive
+      {
         runSubcommand(kind, arguments, session.language)
         isAfterExam = kind == "exam"
         name = found.id
         isReturning = true
       }
-      if case .open(let next)? = session.handover, isInteractive {
-        if !session.isStudying { origin = (found.id, record) }
+      if case .open(let next)? = session.asLesson?.handover, isInteractive {
+        if session.asLesson?.isStudying != true { origin = (found.id, record) }
         name = next
         step = nil
         record = record.map { nextRecord($0, found.id, next) }
@@ -185,8 +187,8 @@ struct LearnCommand: ParsableCommand {
     if opened.lesson.isResumed {
       if isAfterExam { driver.greetBriefly() } else { driver.greet() }
       if opened.isReview { driver.say(FinishedLesson.reviewAdvice) }
-    } else if !driver.session.isStudying,
-      let advice = driver.session.lessonPosition?.lesson.prerequisiteAdvice(
+    } else if driver.session.asLesson?.isStudying != true,
+      let advice = driver.session.asLesson?.lessonPosition?.lesson.prerequisiteAdvice(
         completed: driver.session.sessionSettings.completed)
     {
       if profile.isInputTerminal {
@@ -195,9 +197,9 @@ struct LearnCommand: ParsableCommand {
         CLIMessages.message(advice[driver.session.language].plain + "\n")
       }
     }
-    if driver.session.isStudying, profile.isInputTerminal {
+    if driver.session.asLesson?.isStudying == true, profile.isInputTerminal {
       driver.say(Text.studyNotice)
-    } else if driver.session.isStudying {
+    } else if driver.session.asLesson?.isStudying == true {
       CLIMessages.message(Text.studyNotice[driver.session.language] + "\n")
     } else if profile.isInputTerminal, !driver.recording.paths.isEmpty, !isAfterExam {
       // Show this after the first page, which could otherwise scroll it out of view.
@@ -205,7 +207,9 @@ struct LearnCommand: ParsableCommand {
     }
     var wasComplete = driver.session.isComplete
     driver.afterLine = { [recording = driver.recording] session in
-      guard profile.isInputTerminal, !wasComplete, !session.isStudying, session.isComplete else {
+      guard profile.isInputTerminal, !wasComplete, session.asLesson?.isStudying != true,
+        session.isComplete
+      else {
         return
       }
       wasComplete = true
@@ -215,8 +219,9 @@ struct LearnCommand: ParsableCommand {
     }
     _ = driver.run(historyName: "learn.history")
     let session = driver.session
-    if let lesson = session.lessonPosition?.lesson, profile.isInputTerminal, !session.isStudying,
-      session.handover == nil || session.handover == .quit
+    if let lesson = session.asLesson?.lessonPosition?.lesson, profile.isInputTerminal,
+      session.asLesson?.isStudying != true,
+      session.asLesson?.handover == nil || session.asLesson?.handover == .quit
     {
       Output.write(
         Greeting.farewell(

@@ -25,7 +25,7 @@ struct LessonsCommand: ParsableCommand {
     let report = try ProgressReport(SessionFactory(lessons: lessons), learner, language)
     let course = report.course
     let progress = report.overview.progress
-    let verdicts: [String: ScenarioVerdicts.Verdict] = Self.verdicts(in: report.classroom)
+    let verdicts: [String: ScenarioVerdicts.Verdict] = Self.verdicts(in: report.loaded)
     guard json else {
       let profile = TerminalProfile.current()
       if profile.showsSummaries, !all {
@@ -38,7 +38,7 @@ struct LessonsCommand: ParsableCommand {
           verdicts: verdicts.mapValues(\.text)))
     }
     let summaries: [Value] = try course.present.map { item in
-      var summary: Value = try report.classroom.lesson(item.id).listEntry
+      var summary: Value = try report.loaded.lesson(item.id).listEntry
       summary["progress"] = progress[item.id]?.tree
       summary["verdict"] = verdicts[item.id]?.tree
       return summary
@@ -48,8 +48,8 @@ struct LessonsCommand: ParsableCommand {
   }
 
   /// Determines, for each imported scenario, whether it runs in the simulator.
-  private static func verdicts(in classroom: LoadedCourse) -> [String: ScenarioVerdicts.Verdict] {
-    let source = ScenarioVerdicts(classroom: classroom)
+  private static func verdicts(in loaded: LoadedCourse) -> [String: ScenarioVerdicts.Verdict] {
+    let source = ScenarioVerdicts(loaded: loaded)
     let ids: [String] = source.scenarios.map(\.id)
     var progress = Progress(profile: .current())
     defer { progress.finish() }

@@ -15,7 +15,7 @@ extension NewLessonCommand {
   static func draft(from path: String, id: String, _ language: Language) throws -> LessonDraft {
     let transcript: Transcript = try TranscriptFiles.read(path)
     let start: SessionStart = try TranscriptFiles.replayable(transcript, path)
-    guard start.kind == "sandbox" else {
+    guard start.kind == .sandbox else {
       throw ExitError(
         path: path,
         Text(

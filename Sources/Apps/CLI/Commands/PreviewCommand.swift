@@ -29,7 +29,7 @@ struct PreviewCommand: ParsableCommand {
     var name: String = course.namedLesson ?? course.course.present.first?.id ?? ""
     // The page reports a lesson that cannot be read.
     if let lesson = try? course.lesson(name) {
-      var start = SessionStart(kind: "lesson")
+      var start = SessionStart(kind: .lesson)
       start.settings.isInteractive = true
       try start.begin(at: step ?? "1", of: lesson)
       name += "@" + (start.firstStep ?? "")

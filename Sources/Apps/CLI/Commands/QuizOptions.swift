@@ -42,7 +42,7 @@ struct QuizOptions: ParsableArguments {
     try reading.apply()
     let language = try Languages.chosen(lang, lessons: lessons)
     let factory = SessionFactory(lessons: lessons)
-    let practice = try imported?.practice ?? factory.classroom().practice(for: "quiz")
+    let practice = try imported?.practice ?? factory.loadedCourse().practice(for: .quiz)
     let profile = TerminalProfile.current()
     let isPaced = profile.isInputTerminal && !json
     let seed = seed ?? (profile.isInputTerminal ? PracticeFiles.randomSeed : 1)
@@ -71,7 +71,7 @@ struct QuizOptions: ParsableArguments {
     }
     if let note { Output.write(profile.styled(CLIMessages.fitted(note[language] + "\n\n"), .dim)) }
     var start: SessionStart = planner.start(
-      "quiz", SessionFactory.setup(chosen: chosen, isPaced: isPaced), seed: seed)
+      .quiz, SessionFactory.setup(chosen: chosen, isPaced: isPaced), seed: seed)
     if let imported { start.embed(questions: imported.text) }
     // An imported quiz is not saved, because its transcript would contain the whole imported file.
     let progress: ProgressFiles? =

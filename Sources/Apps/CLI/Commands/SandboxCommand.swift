@@ -82,10 +82,10 @@ struct SandboxCommand: ParsableCommand {
     let world: Admitted<LessonStart> = try chosenWorld(isInteractive: isSaved)
     let setup: WorldSetup = world.content.setup
     try view.start(language)
-    var surroundings = SessionSettings(profile, language)
-    if json { surroundings.isTerminal = false }
+    var settings = SessionSettings(profile, language)
+    if json { settings.isTerminal = false }
     var start = SessionStart(
-      kind: "sandbox", setup: ["manual": .bool(manual)], surroundings: surroundings,
+      kind: .sandbox, setup: ["manual": .bool(manual)], settings: settings,
       seed: setup.seed)
     start.embed(world)
     let opener = TerminalOpener(

@@ -20,8 +20,9 @@ extension StartCommand {
         "作业 \(file.id)，学号 \(learner)。及格线：\(percent)%。"), session)
     guard !session.isFinished else { return }
     if let due = file.window(for: learner).schedule.due { say(notice(of: due), session) }
-    if let exam = session.examStatus {
-      let granted: Int? = file.window(for: learner).minutes(forTasks: session.tasks.count)
+    if let exam = session.asExam?.examStatus {
+      let granted: Int? = file.window(for: learner).minutes(
+        forTasks: (session.asExam?.tasks ?? []).count)
       if granted != exam.minutes {
         say(
           Text(
@@ -71,7 +72,7 @@ extension StartCommand {
           "Assignment finished: \(points.text), \(result.english).",
           "作业已完成：\(points.text)，\(result.chinese)。"), session)
       let last: ProgressFiles.Attempt? = ProgressFiles(learner: learner, assignment: file)
-        .latestAttempt(file.mode)
+        .latestAttempt(file.mode.rawValue)
       if !hasPassed, last.map(file.allowsAttempt) ?? (session.mode == .lesson) {
         say(Text("Add --fresh to start over.", "加上 --fresh 可以从头重做。"), session)
       }

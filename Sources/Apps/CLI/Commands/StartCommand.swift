@@ -46,10 +46,10 @@ struct StartCommand: ParsableCommand {
     let file = try AssignmentFile(
       AssignmentFile.text(at: assignment), path: assignment, factory, isGrading: false)
     try refusePlaceholder(for: file)
-    guard !fresh || file.mode == "lesson" || file.window(for: learner).attempts != 1 else {
+    guard !fresh || file.mode == .lesson || file.window(for: learner).attempts != 1 else {
       throw ExitError(Text("this assignment has only one attempt", "这份作业只有 1 次作答机会"))
     }
-    guard !view.isEnabled || file.mode != "exam" else {
+    guard !view.isEnabled || file.mode != .exam else {
       throw ExitError(Text("the live view is not available in an exam", "考试中不能使用实时视图"))
     }
     let profile = TerminalProfile.current()
@@ -60,7 +60,7 @@ struct StartCommand: ParsableCommand {
     try view.start(start.settings.language)
     var driver: TerminalDriver = try run(file, start, factory, profile, isFresh: fresh)
     // A lesson's ending offers `open` and `interview`.
-    while profile.isInputTerminal, let handover = driver.session.handover {
+    while profile.isInputTerminal, let handover = driver.session.asLesson?.handover {
       let session: any Session = driver.session
       if case .practise(let kind, let words) = handover {
         NestedCommand.run([kind] + words + driver.courseOptions, session.language)
@@ -73,7 +73,7 @@ struct StartCommand: ParsableCommand {
       driver = try run(file, start, factory, profile, isFresh: isRetry)
     }
     let hasPassed: Bool = conclude(file, driver)
-    if profile.isInputTerminal, case .open(let next)? = driver.session.handover,
+    if profile.isInputTerminal, case .open(let next)? = driver.session.asLesson?.handover,
       next != start.lesson
     {
       NestedCommand.run(["learn", next] + driver.courseOptions, driver.session.language)
@@ -102,7 +102,7 @@ struct StartCommand: ParsableCommand {
     let opened: TerminalOpener.Opened = try isFresh ? opener.restart() : opener.open()
     let driver: TerminalDriver = opened.driver
     if let note = opened.note { say(note, driver.session) }
-    if isFresh, opened.isResumed, file.mode != "lesson" {
+    if isFresh, opened.isResumed, file.mode != .lesson {
       say(Text("Finish this attempt before you start another.", "请先完成本次作答，再重新作答。"), driver.session)
     }
     driver.followExtension()
@@ -112,11 +112,11 @@ struct StartCommand: ParsableCommand {
       return driver
     }
     if opened.isResumed { driver.greet() }
-    if file.mode == "quiz" { keepForReview(driver) }
+    if file.mode == .quiz { keepForReview(driver) }
     if driver.isOutOfTime { driver.take("submit") }
     driver.run(
       historyName: "assignment.history",
-      endsWith: file.mode == "exam" && !profile.isInputTerminal ? "submit" : nil)
+      endsWith: file.mode == .exam && !profile.isInputTerminal ? "submit" : nil)
     return driver
   }
 

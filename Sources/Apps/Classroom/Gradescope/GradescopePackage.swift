@@ -20,18 +20,18 @@ package struct GradescopePackage {
   package let classRoster: String?
   /// The name of the time zone in which the assignment is read.
   package let zone: String?
-  package let classroom: LoadedCourse
+  package let loaded: LoadedCourse
   package let settings: GradescopeSettings
 
   package init(
     assignment: String, roster: String?, classRoster: String?, zone: String?,
-    classroom: LoadedCourse, settings: GradescopeSettings
+    loaded: LoadedCourse, settings: GradescopeSettings
   ) {
     self.assignment = assignment
     self.roster = roster
     self.classRoster = classRoster
     self.zone = zone
-    self.classroom = classroom
+    self.loaded = loaded
     self.settings = settings
   }
 
@@ -74,11 +74,11 @@ package struct GradescopePackage {
   /// The course's path in the package. It keeps the name of a scenario's folder or zip, because
   /// that is the scenario's ID.
   private var courseName: String {
-    let root: String = classroom.files.root
+    let root: String = loaded.files.root
     if let zip = CourseDisk.zipPath(of: root) {
       return Self.name(ofZip: zip) + root.dropFirst(zip.count)
     }
-    return classroom.files.scenarios["."] == nil ? "course" : "course/" + CourseDisk.name(of: root)
+    return loaded.files.scenarios["."] == nil ? "course" : "course/" + CourseDisk.name(of: root)
   }
 
   private static func name(ofZip path: String) -> String {
@@ -87,8 +87,8 @@ package struct GradescopePackage {
 
   private var generatedFiles: [(String, [UInt8])] {
     var settings: GradescopeSettings = settings
-    if !classroom.isBuiltIn {
-      let lesson: String? = classroom.course.items.first { $0.id == classroom.namedLesson }?.folder
+    if !loaded.isBuiltIn {
+      let lesson: String? = loaded.course.items.first { $0.id == loaded.namedLesson }?.folder
       settings.lessons = courseName + "/" + (lesson ?? ".")
     }
     let texts: [(String, String)] =
@@ -134,16 +134,16 @@ package struct GradescopePackage {
   /// The built-in course and its sample transcripts, laid out as in an installation, and the
   /// teacher's course.
   private func courseFiles() -> [Entry] {
-    let builtIn: String? = classroom.isBuiltIn ? classroom.files.root : CourseFolder.builtInPath
+    let builtIn: String? = loaded.isBuiltIn ? loaded.files.root : CourseFolder.builtInPath
     let samples: [Entry] = Self.files(
       in: PublishedSamples.folder, as: "share/kubestep/transcripts")
     // Leave out any submissions and rosters that are stored beside a lesson.
     let teacherFiles: [Entry] = Self.files(
-      in: classroom.isBuiltIn ? nil : classroom.files.root, as: courseName
+      in: loaded.isBuiltIn ? nil : loaded.files.root, as: courseName
     )
     .filter { entry in ![".cast", ".zip", ".csv"].contains(where: entry.name.hasSuffix) }
     let zip: [Entry] =
-      CourseDisk.zipPath(of: classroom.files.root).map { [(Self.name(ofZip: $0), $0)] } ?? []
+      CourseDisk.zipPath(of: loaded.files.root).map { [(Self.name(ofZip: $0), $0)] } ?? []
     return Self.files(in: builtIn, as: "share/kubestep/lessons") + zip
       + samples.filter { $0.name.hasSuffix(PublishedSamples.name(ofLesson: "")) } + teacherFiles
   }

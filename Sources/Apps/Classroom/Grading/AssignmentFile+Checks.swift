@@ -31,13 +31,13 @@ extension AssignmentFile {
         .wrongSeed, "the seed is \(start.seed), but this learner's is \(expectedSeed)",
         "种子是 \(start.seed)，而该学习者的种子应为 \(expectedSeed)")
     }
-    let found = start.kind == "lesson" ? "lesson " + start.lesson : start.kind
-    let expected = if case .lesson(let id) = work { "lesson " + id } else { mode }
+    let found = start.kind == .lesson ? "lesson " + start.lesson : start.kind.rawValue
+    let expected = if case .lesson(let id) = work { "lesson " + id } else { mode.rawValue }
     if found != expected {
       grade.add(.wrongSetup, "\(found) instead of \(expected)", "内容是 \(found)，而不是 \(expected)")
     } else if start.setup["questions"] != nil {
       grade.add(.wrongSetup, "the questions are not from the course", "题目不是来自课程题库")
-    } else if mode != "lesson" {
+    } else if mode != .lesson {
       checkDraw(start, seed: expectedSeed, factory, &grade)
     }
   }

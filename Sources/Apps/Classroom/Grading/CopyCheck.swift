@@ -39,7 +39,7 @@ struct CopyCheck {
   ///   - author: the canonical form of the learner ID in the transcript.
   ///   - owner: a number shared by all files that count for one student.
   mutating func add(_ grade: Grade, author: String, owner: Int) {
-    let work: String = grade.kind + " " + grade.lesson
+    let work: String = grade.kindName + " " + grade.lesson
     let keys: [Key] = Self.keys(of: grade, author: author)
     nearCopies.add(grade.inputs, student: author, work: work)
     positions[work, default: []].append(entries.count)

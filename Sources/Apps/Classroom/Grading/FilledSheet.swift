@@ -42,7 +42,7 @@ package struct FilledSheet {
       learner = row.learner
       points = row.points
       atDeadline = row.atDeadline
-      subject = [row.assignment, row.lesson, row.kind].first { !$0.isEmpty } ?? ""
+      subject = [row.assignment, row.lesson, row.kindName].first { !$0.isEmpty } ?? ""
       state = record.state
       grade = record.points
       isDecided = record.isDecided || record.state == .excused

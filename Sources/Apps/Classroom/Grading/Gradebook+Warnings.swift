@@ -43,7 +43,7 @@ extension Gradebook {
       "their Moodle status was not applied, because the worksheet may be another assignment's; pass this assignment's worksheet with --roster",
       "未采用其 Moodle 状态，因为该评分表可能属于其他作业；请用 --roster 提供本次作业的评分表")
     var problems: [(id: String, problem: Text)] = ignoredStatuses.sorted().map { ($0, ignored) }
-    guard assignment?.mode == "exam" else { return problems }
+    guard assignment?.mode == .exam else { return problems }
     try read { row, record in
       guard row.isCounted, let problem = record.missedExtraTime else { return }
       problems.append((row.learner, problem))

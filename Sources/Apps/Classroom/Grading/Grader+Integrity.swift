@@ -24,12 +24,12 @@ extension Grader {
     let inputs: [String] = transcript.lines.map(\.record.line)
     flag(
       .referenceSolutions,
-      session.referenceInputs.flatMap {
+      session.asExam?.referenceInputs.flatMap {
         ReferenceCopy(inputs, reference: $0, profile: InputProfile(transcript, Invitations()))
       }?.message)
     flag(.fast, FastInputs(transcript)?.message)
     // Quiz and interview answers are too short, and too often alike, to compare.
-    guard ["lesson", "exam"].contains(grade.kind) else { return }
+    guard [.lesson, .exam].contains(grade.kind) else { return }
     grade.inputs = profile
     guard let sample = published.profile(ofLesson: grade.lesson, in: session) else { return }
     let name: String = PublishedSamples.name(ofLesson: grade.lesson)

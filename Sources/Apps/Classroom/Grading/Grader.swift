@@ -69,7 +69,7 @@ package struct Grader {
     } catch {
       let failure = error as? ExitError ?? ExitError(status: 4, message: "\(error)")
       grade.fail(failure.reason)
-      if ["lesson", "sandbox"].contains(start.kind) { grade.problemExitCode = failure.status }
+      if [.lesson, .sandbox].contains(start.kind) { grade.problemExitCode = failure.status }
     }
     assignment?.checkClock(transcript, &grade)
     return grade
@@ -154,7 +154,7 @@ package struct Grader {
       lastScoring = result.replay.lastScoringInput ?? lastScoring
       // An archived revision has no prose to compare with.
       let hasScreens =
-        (comparesScreens || grade.kind == "sandbox") && result.edition.revision == nil
+        (comparesScreens || grade.kind == .sandbox) && result.edition.revision == nil
       grade.divergence =
         grade.divergence ?? (hasScreens ? result.replay.divergence : result.replay.resultDivergence)
       for (step, input) in result.replay.viewedSolutions {
@@ -168,12 +168,12 @@ package struct Grader {
     grade.items = Mistakes(transcript, lessons: lessons, replayedItems: changedItems).recounting(
       last.items)
     grade.help = transcript.freeHelp(lessons: lessons)
-    let mispredicted: [String] = last.replay.session.mispredictedSteps
+    let mispredicted: [String] = (last.replay.session.asLesson?.mispredictedSteps ?? [])
     for index in grade.items.indices {
       grade.items[index].isMispredicted = mispredicted.contains(grade.items[index].id)
     }
     if let replay = last.examAtDeadline, replay.played < lastScoring ?? 0 {
-      let items: [ScoredItem] = replay.session.itemsAtTimeLimit
+      let items: [ScoredItem] = replay.session.asExam?.itemsAtTimeLimit ?? []
       var scores: [String: Int] = [:]
       grade.history.checkpoint = .init(inputs: replay.played, items, since: &scores)
       grade.history.checkpointInput = replay.lastScoringInput ?? 0
@@ -195,7 +195,7 @@ package struct Grader {
     }
     if grade.changedAt == nil { verify(transcript, unconfirmed ?? last, &grade) }
     reviewInputs(transcript, last.replay.session, invitations, &grade)
-    grade.flagUnearnedItems(stoppedAt: last.replay.session.stepID)
+    grade.flagUnearnedItems(stoppedAt: last.replay.session.asLesson?.stepID)
     return lastScoring
   }
 

@@ -72,11 +72,11 @@ package struct HostedWork {
           continue
         }
         groups[[start.assignment], default: []].append(file)
-      } else if includesPractice, start.kind != "sandbox" {
-        groups[["", start.learner, start.kind == "lesson" ? start.lesson : file.path], default: []]
+      } else if includesPractice, start.kind != .sandbox {
+        groups[["", start.learner, start.kind == .lesson ? start.lesson : file.path], default: []]
           .append(file)
       } else if assignment?.mode == start.kind,
-        start.kind != "lesson" || assignment?.work == .lesson(start.lesson),
+        start.kind != .lesson || assignment?.work == .lesson(start.lesson),
         let transcript = try? Transcript(parsing: file.text, isBrief: true),
         !transcript.lines.isEmpty
       {

@@ -16,7 +16,7 @@ package enum LessonPage {
     limits.limitCPUTime()
     let factory = SessionFactory(lessons: lessons)
     let recording = try LessonRecording(
-      factory.classroom().lesson(id), factory, makesMistakes: false)
+      factory.loadedCourse().lesson(id), factory, makesMistakes: false)
     limits.limitCPUTime()
     return TranscriptPages.replayed(try Transcript(parsing: recording.text), factory)
   }
@@ -38,7 +38,7 @@ package enum LessonPage {
 extension StudyLink {
   /// The titles of the lesson and the step, and whether the course has that lesson.
   package func describe(in factory: SessionFactory?) -> (title: Text, isPresent: Bool) {
-    let course: Course? = try? factory?.classroom().course
+    let course: Course? = try? factory?.loadedCourse().course
     return (
       Text(advice(in: course, .english).title, advice(in: course, .chinese).title),
       course?.present.contains { $0.id == lesson } == true

@@ -12,13 +12,13 @@ extension Reproduction {
   /// - Parameter items: the results, with attempts that were not mistakes left uncounted.
   func firstTries(_ items: [ScoredItem], in transcript: Transcript, lessons: [Lesson]) -> [FirstTry]
   {
-    guard let lesson = replay.session.lessonPosition?.lesson else {
+    guard let lesson = replay.session.asLesson?.lessonPosition?.lesson else {
       return replay.session.firstTries(scoredAs: self.items)
     }
     let moments = Moments(
       transcript, turns: transcript.turns, replayedItems: changedItems, lessons: lessons)
     let wrongAnswers: [String: FirstTry.Mistake] = transcript.firstWrongAnswers(in: moments.all)
-    return replay.session.stepResults.compactMap { step in
+    return (replay.session.asLesson?.stepResults ?? []).compactMap { step in
       guard let item = items.first(where: { $0.id == step.id }),
         ![.earlier, .unchecked].contains(item.outcome)
       else { return nil }

@@ -87,7 +87,7 @@ package struct Reproduction {
         transcript.lines[index].record.interpretedAnswer ?? transcript.lines[index].record.line
       let before: any Session = replay.session
       willPlay(index + 1, line)
-      if isExam, let items = before.expiredItems(before: transcript.lines[index].record) {
+      if let items = before.asExam?.expiredItems(before: transcript.lines[index].record) {
         milestones.append(AttemptHistory.Milestone(inputs: index, items, since: &scores))
       }
       _ = replay.next()
@@ -97,7 +97,7 @@ package struct Reproduction {
           continue
         }
         failedGoals[item.id] =
-          (item.outcome == .open ? replay.session : before).failedGoal
+          (item.outcome == .open ? replay.session : before).asLesson?.failedGoal
       }
       invitations.add(
         line, at: index, from: before, to: replay.session,
@@ -125,7 +125,7 @@ package struct Reproduction {
     let route = edition.route(transcript, part)
     let added = session.items.filter { !(route?.contains($0.id) ?? true) }
     let items: [ScoredItem] = session.items.filter { $0.maximum > 0 || !added.contains($0) }
-    self.items = isExam && !part.range.isEmpty ? session.itemsAtTimeLimit : items
+    self.items = part.range.isEmpty ? items : session.asExam?.itemsAtTimeLimit ?? items
     addedSteps = added.filter { $0.maximum > 0 }.map(\.id)
     let wasFinished = transcript.lines[part.range].last?.record.isFinished ?? false
     let hasRecordedPoints: Bool =
@@ -158,7 +158,7 @@ extension Transcript {
   fileprivate var isCheckedByScreens: Bool { claimedItems == nil && !isFromThisEngine }
 }
 
-extension ScoredSession {
+extension ExamSession {
   /// The results at the time limit, if this input came after the limit and was accepted only
   /// because of an extension; otherwise nil.
   fileprivate func expiredItems(before input: LineRecord) -> [ScoredItem]? {
@@ -191,7 +191,7 @@ extension SessionFactory {
     var start = part.start
     start.settings.isHeadless = isHeadless
     var session = try session(start, "", on: edition)
-    if let route = edition.route(transcript, part) { session.follow(route) }
+    if let route = edition.route(transcript, part) { session.asLesson?.follow(route) }
     return Replay(transcript, part: part, session: session, isSameContent: edition.isExact)
   }
 }

@@ -8,7 +8,7 @@ extension SessionFactory {
   /// The revision of the lesson that a transcript was recorded on, and then the installed one,
   /// because an archived revision has no prose. Empty for other sessions.
   package func lessons(of transcript: Transcript) -> [Lesson] {
-    guard let start = transcript.start, start.kind == "lesson",
+    guard let start = transcript.start, start.kind == .lesson,
       let recorded = try? candidates(for: start).first
     else { return [] }
     let current: Edition? = recorded.revision == nil ? nil : try? installed(for: start)
@@ -18,10 +18,10 @@ extension SessionFactory {
   /// The items of a lesson or a quiz before any input, without building its world. Empty for other
   /// sessions, and if the course lacks the lesson.
   func untouchedItems(of start: SessionStart) -> [ScoredItem] {
-    if start.kind == "quiz" {
+    if start.kind == .quiz {
       return start.chosen.map { ScoredItem(id: $0, kind: "question", maximum: 1_000) }
     }
-    guard start.kind == "lesson", let lesson = try? candidates(for: start).first?.lesson else {
+    guard start.kind == .lesson, let lesson = try? candidates(for: start).first?.lesson else {
       return []
     }
     let recorded: [String] = start.provenance.steps

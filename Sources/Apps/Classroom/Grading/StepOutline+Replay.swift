@@ -15,16 +15,18 @@ extension StepOutline {
     let session = result.replay.session
     solutions += result.replay.viewedSolutions.map(\.step)
     stoppedAt = nil
-    if let played = session.lessonPosition?.lesson {
+    if let played = session.asLesson?.lessonPosition?.lesson {
       // An archived revision has no prose, so the installed lesson supplies the titles.
-      addTitles(of: (try? factory.classroom().lesson(start.lesson)) ?? played)
+      addTitles(of: (try? factory.loadedCourse().lesson(start.lesson)) ?? played)
       // `viewedSolutions` leaves out the tasks that are worth no points.
-      let shown: [StepResult] = start.settings.withholdsSolutions ? [] : session.stepResults
+      let shown: [StepResult] =
+        start.settings.withholdsSolutions ? [] : (session.asLesson?.stepResults ?? [])
       solutions += shown.filter { $0.kind == .task && $0.sawSolution && $0.possible == 0 }.map(\.id)
-      wrongPredictions += session.stepResults.filter(\.isWrongPrediction).map(\.id)
-      if !session.isFinished { stoppedAt = session.stepID }
-    } else if !session.tasks.isEmpty {
-      for task in session.tasks { titles[task.id] = task.title }
+      wrongPredictions += (session.asLesson?.stepResults ?? []).filter(\.isWrongPrediction).map(
+        \.id)
+      if !session.isFinished { stoppedAt = session.asLesson?.stepID }
+    } else if !(session.asExam?.tasks ?? []).isEmpty {
+      for task in (session.asExam?.tasks ?? []) { titles[task.id] = task.title }
     } else {
       if !session.isFinished { stoppedAt = result.items.first { $0.outcome == .open }?.id }
       guard result.edition.revision == nil, let practice = result.edition.practice else { return }

@@ -25,7 +25,7 @@ extension AssignmentFolder {
     /// solution with one.
     package private(set) lazy var items: Set<String> = {
       if case .lesson(let id) = file.work { return [id] }
-      guard let practice = try? factory.classroom().practice(for: file.mode) else { return [] }
+      guard let practice = try? factory.loadedCourse().practice(for: file.mode) else { return [] }
       return practice.idsSharingSolutions(with: (try? file.candidates(in: practice)) ?? [])
     }()
 
@@ -38,7 +38,7 @@ extension AssignmentFolder {
 
     package func isFrom(_ course: SessionFactory) -> Bool {
       let root = { (course: SessionFactory) in
-        Disk.realPath((try? course.classroom().files.root) ?? "")
+        Disk.realPath((try? course.loadedCourse().files.root) ?? "")
       }
       return root(factory) == root(course)
     }

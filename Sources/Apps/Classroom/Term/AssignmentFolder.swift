@@ -177,14 +177,14 @@ package final class AssignmentFolder {
   /// The factory with which to validate a file. Most edits change only dates or decisions, so a
   /// quiz or an exam reuses its loaded course as long as that is unchanged on disk.
   package func factory(for file: AssignmentFile?) -> SessionFactory {
-    if let file, file.mode != "lesson",
+    if let file, file.mode != .lesson,
       let known = previous.values.compactMap(\.assignment).first(where: { $0.file.id == file.id }),
       known.file.work == file.work, known.file.folder == file.folder,
       known.factory.snapshot?.isCurrent == true
     {
       return known.factory
     }
-    return SessionFactory(sharing: try? course.classroom(), folder: course.folder)
+    return SessionFactory(sharing: try? course.loadedCourse(), folder: course.folder)
   }
 
   /// Validates a text against its course. If the teacher's own course is broken, the result has
@@ -199,13 +199,13 @@ package final class AssignmentFolder {
     let folder: String =
       if case .lesson(let name)? = written?.work { name } else { written?.folder ?? "" }
     // The name of a small file that holds the name of this course's latest snapshot.
-    let pointer: String = "\(written?.mode ?? "")-" + SHA256.hex(of: folder).prefix(12)
+    let pointer: String = "\(written?.mode.rawValue ?? "")-" + SHA256.hex(of: folder).prefix(12)
     do {
       let file = try AssignmentFile(text, path: path, factory, isGrading: false, zone: zone)
       // Parsing the built-in questions is slow, so skip it if any server of the class has validated
       // this text.
       let name = String(path.split(separator: "/").last ?? "")
-      if try !factory.classroom().isBuiltIn || !copies.texts(of: name).contains(text) {
+      if try !factory.loadedCourse().isBuiltIn || !copies.texts(of: name).contains(text) {
         try file.validate(path: path, factory)
       }
       if let snapshot = factory.snapshot {

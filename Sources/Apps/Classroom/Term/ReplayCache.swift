@@ -55,10 +55,10 @@ package final class ReplayCache {
   package static func context(of file: AssignmentFile, _ factory: SessionFactory) -> String {
     var start = SessionStart(kind: file.mode)
     if case .lesson(let id) = file.work { start.setup["lesson"] = .string(id) }
-    let classroom: LoadedCourse? = try? factory.classroom()
+    let loaded: LoadedCourse? = try? factory.loadedCourse()
     // A teacher can correct a check in an archived revision.
-    let revisions: [String] = [".", classroom?.course.find(start.lesson)?.folder].compactMap(\.self)
-      .flatMap { stamps(in: "\(classroom?.files.root ?? "")/\($0)/revisions", depth: 3) }
+    let revisions: [String] = [".", loaded?.course.find(start.lesson)?.folder].compactMap(\.self)
+      .flatMap { stamps(in: "\(loaded?.files.root ?? "")/\($0)/revisions", depth: 3) }
     let content: String = (try? factory.installed(for: start).digest) ?? ""
     return SHA256.hex(
       of: ([Engine.build, content, file.id, "\(file.work)"] + revisions).joined(separator: "\n"))

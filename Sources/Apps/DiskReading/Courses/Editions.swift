@@ -2,6 +2,7 @@ import AppSupport
 import CourseFormat
 import LessonContent
 import Messages
+import Scoring
 import TranscriptFormat
 import Tree
 
@@ -58,7 +59,7 @@ package final class Editions {
   package func installed(for start: SessionStart) throws -> Edition {
     if let known = loaded[start.subject] { return known }
     let edition: Edition
-    if start.kind == "lesson" {
+    if start.kind == .lesson {
       guard loadedCourse.course.present.contains(where: { $0.id == start.lesson }) else {
         throw missingCourse(for: start)
       }
@@ -149,7 +150,7 @@ package final class Editions {
   /// A transcript does not record where its course is, so this error asks the user for the folder.
   private func missingCourse(for start: SessionStart) -> ExitError {
     let content =
-      start.kind == "lesson"
+      start.kind == .lesson
       ? Text("lesson \(start.lesson)", "课程（\(start.lesson)）") : Text("question bank", "题库")
     let root = loadedCourse.files.root
     let place =
@@ -184,7 +185,7 @@ package final class Editions {
       var files = revision.files(at: location)
       files.languageTag = loadedCourse.files.languageTag
       if revision.folder.isEmpty {
-        return .practice(try Practice(files, for: archived.item.subject))
+        return .practice(try Practice(files, for: SessionMode(rawValue: archived.item.subject)))
       }
       return .lesson(try Lesson(folder: revision.folder, in: files))
     }
@@ -195,5 +196,7 @@ package final class Editions {
 }
 
 extension SessionStart {
-  fileprivate var subject: String { kind == "lesson" ? Content.subject(ofLesson: lesson) : kind }
+  fileprivate var subject: String {
+    kind == .lesson ? Content.subject(ofLesson: lesson) : kind.rawValue
+  }
 }

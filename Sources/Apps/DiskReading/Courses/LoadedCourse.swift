@@ -14,9 +14,9 @@ package final class LoadedCourse {
   package let namedLesson: String?
   private var lessons: [String: Lesson] = [:]
   private var outlines: [String: Course.Outline] = [:]
-  private var banks: [String?: Practice] = [:]
+  private var banks: [SessionMode?: Practice] = [:]
   /// The IDs of the questions and tasks that `validate` has accepted, by mode.
-  private var validTemplates: [String: Set<String>] = [:]
+  private var validTemplates: [SessionMode: Set<String>] = [:]
 
   package convenience init(_ folder: String?) throws {
     try self.init(CourseFolder(CourseFiles.folder(folder)))
@@ -52,7 +52,7 @@ package final class LoadedCourse {
   /// listed as its folder.
   package func storedPaths(of content: Content) -> [String] {
     let paths: [String] = content.paths.map { path in
-      let folder: String = FolderWalks.parent(of: path)
+      let folder: String = FolderTraversals.parent(of: path)
       let isGenerated: Bool =
         files.scenarios[folder] != nil
         && ["/lesson.yaml", "/en.md"].contains(where: path.hasSuffix)
@@ -65,7 +65,7 @@ package final class LoadedCourse {
   }
 
   /// Questions, tasks and interview, or only what `quiz`, `exam` or `interview` needs.
-  package func practice(for mode: String? = nil) throws -> Practice {
+  package func practice(for mode: SessionMode? = nil) throws -> Practice {
     if let known = banks[nil] ?? banks[mode] { return known }
     let practice = try PracticeFiles.practice(files, for: mode)
     banks[mode] = practice
@@ -73,10 +73,10 @@ package final class LoadedCourse {
   }
 
   /// Throws if a question or task cannot be decoded. Each takes milliseconds, so it is decoded only once.
-  package func validate(_ template: Template, for mode: String) throws {
+  package func validate(_ template: Template, for mode: SessionMode) throws {
     if validTemplates[mode]?.contains(template.id) == true { return }
     _ = try PracticeFiles.reading { () throws(LessonProblem) -> Any in
-      mode == "quiz" ? try QuizQuestion(template, seed: 1) : try ExamTask(template, seed: 1)
+      mode == .quiz ? try QuizQuestion(template, seed: 1) : try ExamTask(template, seed: 1)
     }
     validTemplates[mode, default: []].insert(template.id)
   }
@@ -98,14 +98,14 @@ package final class LoadedCourse {
   /// - Parameter earlier: results from another version of the lesson. The lesson starts at the
   ///   first step that they do not cover.
   package func begin(
-    _ lesson: Lesson, seed: UInt64, _ surroundings: SessionSettings,
+    _ lesson: Lesson, seed: UInt64, _ settings: SessionSettings,
     after earlier: [ScoredItem] = []
   ) -> Walkthrough {
     let verdict: ScenarioVerdicts.Verdict? =
-      surroundings.isHeadless
-      ? nil : ScenarioVerdicts(classroom: self).verdict(of: lesson, mayRun: true)
+      settings.isHeadless
+      ? nil : ScenarioVerdicts(loaded: self).verdict(of: lesson, mayRun: true)
     var walkthrough = Walkthrough(
-      lesson, course: course, glossary: glossary, seed: seed, surroundings,
+      lesson, course: course, glossary: glossary, seed: seed, settings,
       dryRunVerdict: verdict?.text)
     if !earlier.isEmpty { walkthrough.resume(after: earlier) }
     return walkthrough

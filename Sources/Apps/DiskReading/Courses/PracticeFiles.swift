@@ -1,10 +1,13 @@
 import AppSupport
 import CourseFormat
 import LessonContent
+import Scoring
 
 /// The files of questions and tasks.
 package enum PracticeFiles {
-  package static func practice(_ files: LessonFiles, for mode: String? = nil) throws -> Practice {
+  package static func practice(_ files: LessonFiles, for mode: SessionMode? = nil) throws
+    -> Practice
+  {
     try reading { () throws(LessonProblem) in try Practice(files, for: mode) }
   }
 

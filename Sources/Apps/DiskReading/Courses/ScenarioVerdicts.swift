@@ -26,24 +26,24 @@ package struct ScenarioVerdicts {
 
   private static var folder: String { Disk.stateFolder + "/verdicts" }
 
-  package let classroom: LoadedCourse
+  package let loaded: LoadedCourse
 
-  package init(classroom: LoadedCourse) {
-    self.classroom = classroom
+  package init(loaded: LoadedCourse) {
+    self.loaded = loaded
   }
 
   package var scenarios: [CourseItem] {
-    classroom.course.present.filter { classroom.files.scenarios[$0.folder] != nil }
+    loaded.course.present.filter { loaded.files.scenarios[$0.folder] != nil }
   }
 
   /// Returns nil if the scenario cannot be read, or if no verdict is cached and `mayRun` is false.
   package func verdict(of id: String, mayRun: Bool) -> Verdict? {
-    (try? classroom.lesson(id)).flatMap { verdict(of: $0, mayRun: mayRun) }
+    (try? loaded.lesson(id)).flatMap { verdict(of: $0, mayRun: mayRun) }
   }
 
   func verdict(of lesson: Lesson, mayRun: Bool) -> Verdict? {
     guard lesson.isScenario else { return nil }
-    let digest: String = SHA256.hex(of: Engine.build + Content(lesson, in: classroom.files).digest)
+    let digest: String = SHA256.hex(of: Engine.build + Content(lesson, in: loaded.files).digest)
     let path: String = "\(Self.folder)/\(digest.prefix(32)).json"
     if let tree = Disk.read(path).text.flatMap({ try? Value(json: $0) }),
       let kind = tree["kind"]?.string

@@ -24,7 +24,7 @@ struct WorldSource {
       return
     }
     let text: String = try Self.text(at: path)
-    let folder: String = FolderWalks.parent(of: path)
+    let folder: String = FolderTraversals.parent(of: path)
     let name = String(path.split(separator: "/").last ?? "")
     if name == "lesson.yaml", text.contains("steps") {
       self = try WorldSource(folder)

@@ -13,11 +13,16 @@ package struct FileSource {
   }
 
   /// An upload hides a disk file with the same path, and a folder lists both.
-  func read(_ request: String, in walk: DiskWalk?, _ rules: inout ReadRules) -> ReadRules.Result {
-    let uploaded: ReadRules.Result? = uploads.flatMap { rules.read(request, in: walk, from: $0) }
+  func read(_ request: String, in traversal: DiskTraversal?, _ rules: inout ReadRules)
+    -> ReadRules.Result
+  {
+    let uploaded: ReadRules.Result? = uploads.flatMap {
+      rules.read(request, in: traversal, from: $0)
+    }
     let query = DiskQuery(request: request)
     if let uploaded, query.map(\.glob.isEmpty) ?? !request.hasSuffix("/") { return uploaded }
-    let disk: ReadRules.Result = readsDisk ? rules.read(request, in: walk) : Self.emptyDisk(request)
+    let disk: ReadRules.Result =
+      readsDisk ? rules.read(request, in: traversal) : Self.emptyDisk(request)
     guard let entries = uploaded?.text else { return disk }
     // If two rows have the same name, the later one wins.
     if query != nil { return ((disk.text ?? "") + entries, "") }

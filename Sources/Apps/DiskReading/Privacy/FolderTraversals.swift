@@ -6,7 +6,7 @@ import Platform
 /// Tracks whether a command *names* a file, or only *finds* it by walking a folder. A file is named
 /// if the typed line, a Dockerfile, a Compose file or a kustomization spells out its path.
 /// `ReadRules` is stricter with files that are only found.
-struct FolderWalks {
+struct FolderTraversals {
   private enum Name: Hashable {
     /// A source of COPY or ADD, relative to the build context.
     case inContext(String)
@@ -53,7 +53,7 @@ struct FolderWalks {
   mutating func noteWritten(_ text: String) { written.formUnion(Self.names(in: text, from: ".")) }
 
   mutating func noteRead(_ text: String, at path: String) {
-    // A file that was only found in a walk must not authorize reading other files.
+    // A file that was only found in a traversal must not authorize reading other files.
     let name: String = FilePath.split("/" + path).name
     let isComposeFile: Bool = name.hasBytes("compose") && line.hasBytes("compose")
     let isBuilt: Bool = name == "Dockerfile" && ["compose", "build"].contains(where: line.hasBytes)
@@ -76,7 +76,7 @@ struct FolderWalks {
     path.split(separator: "/").last.map { line.hasBytes(String($0)) } ?? false
   }
 
-  /// The outermost folder of the walk that leads to a path; nil if its folder was not listed.
+  /// The outermost folder of the traversal that leads to a path; nil if its folder was not listed.
   func root(of path: String) -> String? {
     var root: String? = nil
     var current: String = path
@@ -87,7 +87,7 @@ struct FolderWalks {
     return root
   }
 
-  /// True if the line, a Dockerfile or a Compose file spells out a path that the walk from `root` found.
+  /// True if the line, a Dockerfile or a Compose file spells out a path that the traversal from `root` found.
   func isNamed(_ path: String, below root: String) -> Bool {
     Self.words(in: line[...]).contains(path) || isCopied(path, below: root)
       || has(.inProject(FilePath.absolute(path, in: "/")))
@@ -119,7 +119,7 @@ struct FolderWalks {
     return ["", "/", "/.", "/*"].contains { has(.inContext(inner + $0)) }
   }
 
-  /// True if the walk's command names a folder: as a source of a Dockerfile, or else as its root.
+  /// True if the traversal's command names a folder: as a source of a Dockerfile, or else as its root.
   func names(_ folder: String, below root: String, isBuild: Bool) -> Bool {
     isBuild ? isCopied(folder, below: root) : folder == root
   }

@@ -23,9 +23,9 @@ package struct ReadNotices {
     case credential
     /// Refused as version control data.
     case versionControl
-    /// Refused because an ignore file lists it and only a folder walk found it.
+    /// Refused because an ignore file lists it and only a folder traversal found it.
     case ignored
-    /// Refused because it may hold secrets and only a folder walk found it.
+    /// Refused because it may hold secrets and only a folder traversal found it.
     case unnamed
     /// Refused because it may hold secrets, and the learner has not agreed to record it.
     case withheld

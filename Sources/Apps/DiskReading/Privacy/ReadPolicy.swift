@@ -69,11 +69,11 @@ package struct ReadPolicy {
   package mutating func read(_ request: String, from source: FileSource, for session: any Session)
     -> Admitted<Response>?
   {
-    let walk: DiskWalk? = session.console.walk(waitingFor: request)
-    rules.walks.resume(session.console.world.commands(waitingFor: request))
+    let traversal: DiskTraversal? = session.console.traversal(waitingFor: request)
+    rules.traversals.resume(session.console.world.commands(waitingFor: request))
     rules.unapproved = nil
-    let (text, problem): ReadRules.Result = source.read(request, in: walk, &rules)
-    if text == nil, unaskedRead != nil, walk?.purpose.isRecordedAtOnce != false { return nil }
+    let (text, problem): ReadRules.Result = source.read(request, in: traversal, &rules)
+    if text == nil, unaskedRead != nil, traversal?.purpose.isRecordedAtOnce != false { return nil }
     return Admitted(
       Response(request: request, text: text, problem: problem),
       paths: RecordedFiles.paths(revealedBy: text, for: request))
@@ -121,7 +121,7 @@ package struct ReadPolicy {
   }
 
   /// Records text from the editor, because it can name files, as a Dockerfile does.
-  package mutating func noteEdited(_ text: String) { rules.walks.noteWritten(text) }
+  package mutating func noteEdited(_ text: String) { rules.traversals.noteWritten(text) }
 
   package mutating func noteSaved(_ path: String, _ bytes: [UInt8]) { rules.noteSaved(path, bytes) }
 

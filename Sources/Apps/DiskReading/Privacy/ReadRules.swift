@@ -22,7 +22,7 @@ package struct ReadRules {
   /// True in assignments and exams, which read only the start folder and the allowed paths.
   var isConfined: Bool = false
   var course = CourseGuard()
-  var walks = FolderWalks()
+  var traversals = FolderTraversals()
   var notices = ReadNotices()
   var consent = SecretConsent()
   /// Nil if what is read is not recorded now.
@@ -37,7 +37,7 @@ package struct ReadRules {
   private let start: String = Disk.realPath(".") ?? "/"
   private let home: String = Disk.realPath(Disk.homeFolder) ?? Disk.homeFolder
   private let simulated = SimulatedPaths()
-  private var walkRules = WalkRules { Disk.read($0).text }
+  private var traversalRules = TraversalRules { Disk.read($0).text }
   /// The bytes that `grep -r` may still search in this line.
   private var searchBudget: Int = searchLimit
   /// Rebuilt on first use in each line, because the learner may have logged in to a service since.
@@ -52,9 +52,9 @@ package struct ReadRules {
 
   mutating func begin(_ line: String, running: [Int]) {
     stores = nil
-    walkRules = WalkRules(read: walkRules.read)
+    traversalRules = TraversalRules(read: traversalRules.read)
     searchBudget = Self.searchLimit
-    walks.begin(line, running: running)
+    traversals.begin(line, running: running)
   }
 
   mutating func noteSaved(_ path: String, _ bytes: [UInt8]) {
@@ -65,7 +65,7 @@ package struct ReadRules {
   ///
   /// - Parameter request: a `DiskQuery`, or a path that is absolute or relative to the start
   ///   folder. A trailing `/` requests a listing, and `//` the modes of a folder's entries.
-  mutating func read(_ request: String, in walk: DiskWalk?) -> Result {
+  mutating func read(_ request: String, in traversal: DiskTraversal?) -> Result {
     if let query = DiskQuery(request: request) { return respond(to: query) }
     if request.hasSuffix("//") { return modes(in: String(request.dropLast(2))) }
     let isListing: Bool = request.hasSuffix("/")
@@ -80,17 +80,17 @@ package struct ReadRules {
     if let reason = refusal(of: path, real),
       reason != .confined || isListing || !Disk.isFolder(real)
     {
-      if reason == .simulated, isListing { walks.noteSimulatedListing(of: path) }
-      return refuse(path, real, reason, in: walk)
+      if reason == .simulated, isListing { traversals.noteSimulatedListing(of: path) }
+      return refuse(path, real, reason, in: traversal)
     }
     guard Disk.isFolder(real) || Disk.isRegularFile(real) else {
       return (nil, SystemError.notSupported.text.english)
     }
-    // List a link to an ancestor folder as empty, because it would make a walk endless.
+    // List a link to an ancestor folder as empty, because it would make a traversal endless.
     let parents: ArraySlice<String> =
-      isListing ? WalkRules.chain(from: ".", to: path).dropLast() : []
+      isListing ? TraversalRules.chain(from: ".", to: path).dropLast() : []
     if parents.contains(where: { Disk.realPath($0)?.isWithin(real) == true }) { return ("", "") }
-    if walk?.purpose.isRecordedAtOnce != false, let allowance = budget?.allowance,
+    if traversal?.purpose.isRecordedAtOnce != false, let allowance = budget?.allowance,
       Disk.isRegularFile(real), Disk.node(real)?.diskSize ?? 0 > allowance
     {
       return refuseBySize(path)
@@ -98,18 +98,18 @@ package struct ReadRules {
     var result: Result = Disk.read(isListing && real != "/" ? real + "/" : real)
     guard let text = result.text else { return result }
     if isListing {
-      walks.noteListing(of: path)
+      traversals.noteListing(of: path)
       result.text = rows(of: text, in: real) { $0.prefix { $0 != "/" } }
     } else {
       let kind: Credentials.Kind? = Credentials.kind(of: text, at: [path, real])
       let isGranted: Bool = allowed.contains(where: real.isWithin)
-      if let kind, !isGranted, isPersonal(kind, real, walk) {
-        return refuse(path, real, .credential, in: walk)
+      if let kind, !isGranted, isPersonal(kind, real, traversal) {
+        return refuse(path, real, .credential, in: traversal)
       }
-      // `admit` mutates `self`, so it gets a copy of the walk rules, whose caches are stored back.
-      var rules: WalkRules = walkRules
-      defer { walkRules = rules }
-      if let refusal = admit(text, of: kind, at: path, real, isGranted, walk, &rules) {
+      // `admit` mutates `self`, so it gets a copy of the traversal rules, whose caches are stored back.
+      var rules: TraversalRules = traversalRules
+      defer { traversalRules = rules }
+      if let refusal = admit(text, of: kind, at: path, real, isGranted, traversal, &rules) {
         return refusal
       }
     }
@@ -118,15 +118,15 @@ package struct ReadRules {
   }
 
   /// Like `read`, for the browser's uploads; nil if the path is not among them. Only the rules for
-  /// walks apply.
+  /// traversals apply.
   mutating func read(
-    _ request: String, in walk: DiskWalk?, from uploads: @escaping (String) -> Result?
+    _ request: String, in traversal: DiskTraversal?, from uploads: @escaping (String) -> Result?
   )
     -> Result?
   {
     if let query = DiskQuery(request: request) {
       let isStatus: Bool = query.glob.isEmpty
-      let folder: String = isStatus ? FolderWalks.parent(of: query.path) : query.path
+      let folder: String = isStatus ? FolderTraversals.parent(of: query.path) : query.path
       guard let listing = uploads(folder + "/")?.text else { return nil }
       let names: [String] = listing.split(separator: "\n").map { String($0.prefix { $0 != "/" }) }
       let rows: String = query.rows(
@@ -140,13 +140,13 @@ package struct ReadRules {
     guard !request.hasSuffix("/"), let text = uploads(request)?.text else {
       return uploads(request)
     }
-    var rules = WalkRules { uploads($0)?.text }
+    var rules = TraversalRules { uploads($0)?.text }
     let kind: Credentials.Kind? =
       Credentials.isPersonal(path: request) ? .personal : Credentials.kind(of: text, at: [request])
-    return admit(text, of: kind, at: request, request, false, walk, &rules) ?? (text, "")
+    return admit(text, of: kind, at: request, request, false, traversal, &rules) ?? (text, "")
   }
 
-  /// Applies the rules for walks to a file. Returns the refusal, or nil after recording that the
+  /// Applies the rules for traversals to a file. Returns the refusal, or nil after recording that the
   /// file was read.
   ///
   /// - Parameters:
@@ -154,44 +154,45 @@ package struct ReadRules {
   ///   - isGranted: true if `--allow-read` covers the file.
   private mutating func admit(
     _ text: String, of kind: Credentials.Kind?, at path: String, _ real: String, _ isGranted: Bool,
-    _ request: DiskWalk?, _ rules: inout WalkRules
+    _ request: DiskTraversal?, _ rules: inout TraversalRules
   ) -> Result? {
     let isDeferred: Bool = request?.purpose.defersContents == true
-    let walk: DiskWalk? = request?.purpose.isNamedSecret == true ? nil : request
-    let purpose: DiskWalk.Purpose? = walk?.purpose
+    let traversal: DiskTraversal? = request?.purpose.isNamedSecret == true ? nil : request
+    let purpose: DiskTraversal.Purpose? = traversal?.purpose
     let isForChart: Bool = purpose?.isForChart == true
-    // `tar cf a.tar *` starts a walk at each name that the glob found, so use the glob's folder.
-    let walkRoot: String? = (walk?.root).flatMap {
-      walks.hasFound($0) && !walks.mentions($0) ? walks.root(of: $0) : $0
+    // `tar cf a.tar *` starts a traversal at each name that the glob found, so use the glob's folder.
+    let traversalRoot: String? = (traversal?.root).flatMap {
+      traversals.hasFound($0) && !traversals.mentions($0) ? traversals.root(of: $0) : $0
     }
     // These rules apply only to a file that was found in a folder, and not named or read before.
-    if let root = walkRoot ?? walks.root(of: path), root != path, !readPaths.contains(real),
-      !walks.isNamed(path, below: root), walk != nil || !walks.isReadByCompose(path)
+    if let root = traversalRoot ?? traversals.root(of: path), root != path,
+      !readPaths.contains(real),
+      !traversals.isNamed(path, below: root), traversal != nil || !traversals.isReadByCompose(path)
     {
       // Check a link's target too, so that a link cannot bypass an ignore file.
       let target: String = real.isWithin(start) ? String(real.dropFirst(start.count + 1)) : real
       let isLinked: Bool = target != path && (root == "." ? target != real : target.isWithin(root))
       // Refuse what .dockerignore or .helmignore lists.
-      if !isGranted, !isForChart, walk != nil || walks.hasFound(path),
+      if !isGranted, !isForChart, traversal != nil || traversals.hasFound(path),
         let part = rules.ignoredPart(of: path, below: root, isBuild: purpose == .building)
           ?? (isLinked ? rules.ignoredPart(of: target, below: root, isBuild: false) : nil)
       {
-        return refuse(part, part, .ignored, in: walk)
+        return refuse(part, part, .ignored, in: traversal)
       }
       // Refuse to copy what Git ignores, unless the command refers to it.
-      if !isGranted, purpose == .copying || purpose == .building || walks.hasFound(path),
+      if !isGranted, purpose == .copying || purpose == .building || traversals.hasFound(path),
         !isForChart, purpose != .reading,
         let part = rules.gitIgnoredPart(of: path, below: root)
           ?? (isLinked ? rules.gitIgnoredPart(of: target, below: root) : nil),
-        !rules.admits(path, inIgnored: part, below: root, for: purpose, walks)
+        !rules.admits(path, inIgnored: part, below: root, for: purpose, traversals)
       {
-        return refuse(part, part, .ignored, in: walk)
+        return refuse(part, part, .ignored, in: traversal)
       }
       // Refuse a secret, unless the command is evidently meant to include it.
       if let kind, !isGranted,
-        !rules.admits(kind, at: path, below: root, for: purpose, walks)
+        !rules.admits(kind, at: path, below: root, for: purpose, traversals)
       {
-        return refuse(path, real, .unnamed, in: walk)
+        return refuse(path, real, .unnamed, in: traversal)
       }
     }
     let isRecordedAtOnce: Bool = request?.purpose.isRecordedAtOnce != false
@@ -202,7 +203,9 @@ package struct ReadRules {
     {
       // The content of a copy is withheld later, when a program reads it.
       unapproved = (secret, isAllowed)
-      if isAllowed == false, isRecordedAtOnce { return refuse(path, real, .withheld, in: walk) }
+      if isAllowed == false, isRecordedAtOnce {
+        return refuse(path, real, .withheld, in: traversal)
+      }
       if isRecordedAtOnce { return Self.missing }
     }
     // A copy adds its metadata, of about the size of its path.
@@ -211,7 +214,7 @@ package struct ReadRules {
     }
     if purpose == .reading || purpose == .chartData { notices.add(.recorded, path) }
     if kind != nil, !isDeferred { notices.add(.secret, path) }
-    if walk == nil { walks.noteRead(text, at: path) }
+    if traversal == nil { traversals.noteRead(text, at: path) }
     readPaths.insert(real)
     return nil
   }
@@ -232,7 +235,7 @@ package struct ReadRules {
       if !real.isWithin(start), !Disk.isFolder(real) { notices.add(.outside, real) }
       return (query.rows(["-"], budget: &budget, node: { _ in Disk.node(real) }) { _ in nil }, "")
     }
-    if reason == .simulated { walks.noteSimulatedListing(of: path) }
+    if reason == .simulated { traversals.noteSimulatedListing(of: path) }
     guard reason != .simulated, Disk.isFolder(real) else { return Self.missing }
     if let reason { return refuse(path, real, reason, in: nil) }
     let prefix: String = path == "." ? "" : path + "/"
@@ -255,7 +258,7 @@ package struct ReadRules {
   private mutating func noteFound(_ rows: String, by query: DiskQuery) {
     guard !query.glob.isEmpty, !query.glob.contains(where: \.isLetter) else { return }
     for (name, _) in DiskQuery.entries(in: rows) {
-      walks.noteFound(query.path == "." ? name : query.path + "/" + name)
+      traversals.noteFound(query.path == "." ? name : query.path + "/" + name)
     }
   }
 
@@ -263,7 +266,7 @@ package struct ReadRules {
   /// reveals only the entries that the command has read or mentions.
   private mutating func modes(in folder: String) -> Result {
     guard let real = Disk.realPath(folder.isEmpty ? "/" : folder) else { return Self.missing }
-    if walks.hasListed(folder) || real.isWithin(start) && refusal(of: folder, real) == nil {
+    if traversals.hasListed(folder) || real.isWithin(start) && refusal(of: folder, real) == nil {
       let modes: Result = Disk.read(real + "//")
       return (
         modes.text.map { self.rows(of: $0, in: real) { $0.drop { $0 != " " }.dropFirst() } },
@@ -272,7 +275,7 @@ package struct ReadRules {
     }
     let rows: [Substring] = (Disk.read(real + "//").text ?? "").split(separator: "\n").filter {
       let path: String = real + "/" + $0.drop { $0 != " " }.dropFirst()
-      return readPaths.contains(path) || walks.mentions(path) && refusal(of: path, path) == nil
+      return readPaths.contains(path) || traversals.mentions(path) && refusal(of: path, path) == nil
     }
     return (rows.map { $0 + "\n" }.joined(), "")
   }
@@ -297,11 +300,12 @@ package struct ReadRules {
 
   /// Adds the notice for a refusal, and returns the error that the simulated program sees.
   private mutating func refuse(
-    _ path: String, _ real: String, _ reason: ReadNotices.Reason, in walk: DiskWalk?
+    _ path: String, _ real: String, _ reason: ReadNotices.Reason, in traversal: DiskTraversal?
   ) -> Result {
-    let isCopy: Bool = walk?.purpose == .copying || walk?.purpose == .building
-    let problem: String = isCopy && walk?.root != path ? DiskWalk.omitted : FileProblem.denied.text
-    let isAsked: Bool = walks.mentions(path) || reason == .withheld
+    let isCopy: Bool = traversal?.purpose == .copying || traversal?.purpose == .building
+    let problem: String =
+      isCopy && traversal?.root != path ? DiskTraversal.omitted : FileProblem.denied.text
+    let isAsked: Bool = traversals.mentions(path) || reason == .withheld
     // Programs probe for system files that the learner never asked about.
     if reason != .simulated || isAsked && !path.isWithin("/dev") || !path.hasPrefix("/") {
       notices.add(reason, path, allowing: real, isRepeated: isAsked)
@@ -331,7 +335,7 @@ package struct ReadRules {
       return .versionControl
     }
     guard grants.isEmpty else { return nil }
-    if walks.isFoundInSimulatedFolder(path) { return .simulated }
+    if traversals.isFoundInSimulatedFolder(path) { return .simulated }
     let index: CredentialStoreIndex = stores ?? CredentialStoreIndex(in: [home, start])
     stores = index
     if Credentials.isPersonal(path: path) || Credentials.isPersonal(path: real)
@@ -352,11 +356,13 @@ package struct ReadRules {
   }
 
   /// True for a secret that is refused even when a command names it.
-  private func isPersonal(_ kind: Credentials.Kind, _ real: String, _ walk: DiskWalk?) -> Bool {
+  private func isPersonal(_ kind: Credentials.Kind, _ real: String, _ traversal: DiskTraversal?)
+    -> Bool
+  {
     if kind == .manifest || kind == .suspect { return false }
     if kind == .personal { return true }
-    if walk?.purpose.isForChart == true { return false }
-    return !isInProject(real) || walkRules.isSSHKey(kind, at: real)
+    if traversal?.purpose.isForChart == true { return false }
+    return !isInProject(real) || traversalRules.isSSHKey(kind, at: real)
   }
 
   /// True in the start folder, and up to one level below a Compose file, Dockerfile or kustomization.

@@ -49,7 +49,7 @@ package struct RecordedFiles {
     guard let text, DocsRequest(request: request) == nil else { return [] }
     if let query = DiskQuery(request: request) {
       guard !text.isEmpty, !query.glob.isEmpty || !text.hasSuffix("/\n") else { return [] }
-      return [(query.glob.isEmpty ? FolderWalks.parent(of: query.path) : query.path) + "/"]
+      return [(query.glob.isEmpty ? FolderTraversals.parent(of: query.path) : query.path) + "/"]
     }
     guard !text.isEmpty || !request.hasSuffix("/") else { return [] }
     // A folder's modes reveal no more than its listing.

@@ -29,9 +29,9 @@ struct SimulatedPaths {
   func isHiddenInHome(_ path: String) -> Bool {
     if start != home, start.isWithin(home), path.isWithin(start) { return false }
     // A link such as `.bashrc` may lead out of the home folder, so resolve only what precedes it.
-    return WalkRules.chain(from: "/", to: path).contains { part in
+    return TraversalRules.chain(from: "/", to: path).contains { part in
       let (folder, name): (String, String) = FilePath.split(part)
-      return name.hasPrefix(".") && !WalkRules.buildFiles.contains(name)
+      return name.hasPrefix(".") && !TraversalRules.buildFiles.contains(name)
         && Disk.realPath(folder) == home
     }
   }

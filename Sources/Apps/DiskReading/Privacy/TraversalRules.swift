@@ -5,8 +5,8 @@ import Platform
 import struct Charts.HelmIgnore
 import struct Docker.IgnoreRules
 
-/// Decides which files a folder walk leaves out when the command does not name them.
-struct WalkRules {
+/// Decides which files a folder traversal leaves out when the command does not name them.
+struct TraversalRules {
   private static let projectMarkers: [String] = [
     "Dockerfile", "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml",
     "package.json", "requirements.txt", "pyproject.toml", "go.mod", "pom.xml",
@@ -79,32 +79,34 @@ struct WalkRules {
 
   /// True if the command names a folder above the file that is not a whole project, such as `certs`.
   private func isInChosenFolder(
-    _ path: String, below root: String, for purpose: DiskWalk.Purpose?, _ walks: FolderWalks
+    _ path: String, below root: String, for purpose: DiskTraversal.Purpose?,
+    _ traversals: FolderTraversals
   ) -> Bool {
     Self.chain(from: root, to: path).dropLast().contains { folder in
-      folder != "." && walks.names(folder, below: root, isBuild: purpose == .building)
+      folder != "." && traversals.names(folder, below: root, isBuild: purpose == .building)
         && !names(in: folder).contains(where: Self.isProjectMarker)
     }
   }
 
-  /// True if a walk may copy a file in `part`, which Git ignores, because the command refers to it.
+  /// True if a traversal may copy a file in `part`, which Git ignores, because the command refers to it.
   func admits(
-    _ path: String, inIgnored part: String, below root: String, for purpose: DiskWalk.Purpose?,
-    _ walks: FolderWalks
+    _ path: String, inIgnored part: String, below root: String, for purpose: DiskTraversal.Purpose?,
+    _ traversals: FolderTraversals
   ) -> Bool {
-    walks.names(part, below: root, isBuild: purpose == .building)
-      || walks.refers(to: path, in: part, below: root)
-      || isInChosenFolder(path, below: root, for: purpose, walks)
+    traversals.names(part, below: root, isBuild: purpose == .building)
+      || traversals.refers(to: path, in: part, below: root)
+      || isInChosenFolder(path, below: root, for: purpose, traversals)
   }
 
-  /// True if a walk may read a secret, because the command is evidently meant to include it.
+  /// True if a traversal may read a secret, because the command is evidently meant to include it.
   func admits(
-    _ kind: Credentials.Kind, at path: String, below root: String, for purpose: DiskWalk.Purpose?,
-    _ walks: FolderWalks
+    _ kind: Credentials.Kind, at path: String, below root: String,
+    for purpose: DiskTraversal.Purpose?,
+    _ traversals: FolderTraversals
   ) -> Bool {
     let isCopy: Bool = purpose == .copying || purpose == .building
     if purpose?.isForChart == true || kind == .manifest && !isCopy { return true }
-    guard isInChosenFolder(path, below: root, for: purpose, walks) else { return false }
+    guard isInChosenFolder(path, below: root, for: purpose, traversals) else { return false }
     let (folder, name): (String, String) = FilePath.split(path)
     let folderName: String = FilePath.split(folder).name.lowercased()
     return kind == .manifest || kind == .tlsKey && hasCertificate(in: folder)
@@ -115,7 +117,8 @@ struct WalkRules {
   /// Guesses whether a `.pem` key is an SSH key, as cloud providers issue them. A TLS key has a
   /// certificate beside it.
   func isSSHKey(_ kind: Credentials.Kind, at path: String) -> Bool {
-    kind == .tlsKey && path.hasSuffix(".pem") && !hasCertificate(in: FolderWalks.parent(of: path))
+    kind == .tlsKey && path.hasSuffix(".pem")
+      && !hasCertificate(in: FolderTraversals.parent(of: path))
   }
 
   private func hasCertificate(in folder: String) -> Bool {
@@ -135,7 +138,7 @@ struct WalkRules {
   static func chain(from root: String, to path: String) -> [String] {
     var chain: [String] = [path]
     while let last = chain.last, ![root, ".", "/"].contains(last) {
-      chain.append(FolderWalks.parent(of: last))
+      chain.append(FolderTraversals.parent(of: last))
     }
     return chain.reversed()
   }

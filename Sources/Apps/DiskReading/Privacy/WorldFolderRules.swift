@@ -2,7 +2,7 @@ import AppSupport
 import CourseFormat
 import Files
 
-import struct Cluster.DiskWalk
+import struct Cluster.DiskTraversal
 import struct Docker.IgnoreRules
 
 /// Decides which files to omit when a world includes a whole folder. For an image, they are those
@@ -11,13 +11,13 @@ final class WorldFolderRules {
   private let files: LessonFiles
   /// The folder's path in the course.
   private let root: String
-  private let purpose: DiskWalk.Purpose
+  private let purpose: DiskTraversal.Purpose
   /// Nil for a folder in a zip.
   private let realFolder: String?
   private let ignored: IgnoreRules
-  private var dockerfile = FolderWalks()
+  private var dockerfile = FolderTraversals()
   /// Reads the whole course, whose `.gitignore` files apply too.
-  private var rules: WalkRules
+  private var rules: TraversalRules
 
   /// - Parameter course: the course, without a filter.
   init(_ folder: String, in course: LessonFiles, isBuild: Bool) {
@@ -31,7 +31,7 @@ final class WorldFolderRules {
     ignored = IgnoreRules(
       file: files.read("Dockerfile.dockerignore") ?? files.read(".dockerignore") ?? "")
     dockerfile.noteWritten(files.read("Dockerfile") ?? "")
-    rules = WalkRules { path in
+    rules = TraversalRules { path in
       guard path.hasSuffix("/") else { return course.read(path) }
       return course.list(String(path.dropLast()))?.joined(separator: "\n")
     }
@@ -46,7 +46,7 @@ final class WorldFolderRules {
       return isIgnored ? .ignored : nil
     }
     let definesBuild: Bool =
-      WalkRules.buildFiles.contains(path) || path == "Dockerfile.dockerignore"
+      TraversalRules.buildFiles.contains(path) || path == "Dockerfile.dockerignore"
     if !definesBuild, names.contains(where: { ignored.excludes("/" + $0) }) { return .ignored }
     if dockerfile.isCopied(path, below: ".") { return nil }
     if names.contains(where: Credentials.isPersonal) { return .credential }

@@ -34,7 +34,7 @@ extension ProgressFiles {
   package func exams(of course: Course, _ language: Language) -> [ExamResult] {
     ([self] + assignments).flatMap { $0.attempts("exam", language, isBrief: true) }
       .sorted { ($0.date, $0.number) < ($1.date, $1.number) }.compactMap { attempt in
-        guard let start = attempt.transcript.start, start.kind == "exam", attempt.isComplete,
+        guard let start = attempt.transcript.start, start.kind == .exam, attempt.isComplete,
           start.setup["solve"] != true, (start.setup["standalone"] == true) == course.isStandalone
         else { return nil }
         return ExamResult(

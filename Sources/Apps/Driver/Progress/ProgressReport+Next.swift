@@ -114,7 +114,7 @@ extension ProgressReport {
   }
 
   private func study(_ link: StudyLink, for task: String) -> Value? {
-    guard let lesson = try? classroom.lesson(link.lesson) else { return nil }
+    guard let lesson = try? loaded.lesson(link.lesson) else { return nil }
     let step: String? = lesson.text(in: language).step(link.step).map { " · " + $0.title }
     let title: String = tr("Study: ", "学习：") + lesson.title[language] + (step ?? "")
     let arguments: String = "learn " + lesson.id + (step == nil ? "" : " --step " + link.step)
@@ -126,7 +126,7 @@ extension ProgressReport {
   private var review: [Value] {
     let due = Set(ReviewFile(learner, isKept: true).schedule.due(on: ReviewFile.today)).subtracting(
       closed.questions)
-    let bank: Practice? = due.isEmpty ? nil : try? classroom.practice(for: "quiz")
+    let bank: Practice? = due.isEmpty ? nil : try? loaded.practice(for: .quiz)
     let count: Int = bank?.questions.count { due.contains($0.id) } ?? 0
     let subject: String = count == 1 ? "1 question is" : "\(count) questions are"
     let reason: String = tr("\(subject) due for review.", "有 \(count) 道题需要复习。")

@@ -11,7 +11,7 @@ import Tree
 
 /// A learner's results and what to do next, for `kubestep progress`, the prompt and the course page.
 package struct ProgressReport {
-  package let classroom: LoadedCourse
+  package let loaded: LoadedCourse
   let learner: String?
   package let language: Language
   package let overview: ProgressFiles.Overview
@@ -23,7 +23,7 @@ package struct ProgressReport {
   package var options: [String]
   /// The questions and tasks that an assignment excludes from practice, and so from the advice.
   package var closed: (questions: Set<String>, tasks: Set<String>) = ([], [])
-  package var course: Course { classroom.course }
+  package var course: Course { loaded.course }
 
   /// - Parameter choice: the ID of a track to follow from now on.
   package init(
@@ -31,12 +31,12 @@ package struct ProgressReport {
   )
     throws
   {
-    classroom = try factory.classroom()
+    loaded = try factory.loadedCourse()
     options = factory.options(for: learner ?? "")
     self.learner = learner
     self.language = language
-    let course = classroom.course
-    let tracks = classroom.course.tracks.map(\.id)
+    let course = loaded.course
+    let tracks = loaded.course.tracks.map(\.id)
     let files = ProgressFiles(learner: learner, course: course)
     if let id = choice?.lowercased() {
       if tracks.isEmpty { throw ExitError(Text("this course has no tracks", "此课程没有学习路线")) }
@@ -94,7 +94,7 @@ package struct ProgressReport {
   /// The part that an unfinished attempt has reached, from 1; nil if the lesson has only one.
   func part(of id: String) -> (number: Int, count: Int)? {
     guard let attempt = overview.latest[id], !attempt.isComplete, !attempt.hasPassed,
-      let lesson = try? classroom.lesson(id), lesson.parts.count > 1
+      let lesson = try? loaded.lesson(id), lesson.parts.count > 1
     else { return nil }
     let done: [String] = attempt.transcript.items.filter { $0.outcome != .open }.map(\.id)
     let step: Int = (done.compactMap(lesson.index).max() ?? -1) + 1
@@ -116,7 +116,7 @@ package struct ProgressReport {
   /// The course's exam tasks. Their files are slow to read, so this is nil unless the learner has
   /// taken an exam or the track ends in one.
   var practice: Practice? {
-    exams.isEmpty && track.goal != .exam ? nil : try? classroom.practice(for: "exam")
+    exams.isEmpty && track.goal != .exam ? nil : try? loaded.practice(for: .exam)
   }
 
   /// The curricula to report on: those that the track or an exam names, or else the one that

@@ -10,9 +10,9 @@ import Tree
 
 extension ReachedSteps {
   /// Reads the steps that a learner has done or skipped: in lessons, study mode and assignments.
-  init(of learner: String?, in classroom: LoadedCourse, _ language: Language) {
+  init(of learner: String?, in loaded: LoadedCourse, _ language: Language) {
     self.init()
-    let course: Course = classroom.course
+    let course: Course = loaded.course
     let files = ProgressFiles(learner: learner, course: course)
     let lessons: [String] = course.present.map(\.id)
     let names: Set<String> = Set(
@@ -36,7 +36,7 @@ extension ReachedSteps {
     }
     for id in lessons where opened.contains(id) && !finished.contains(id) {
       // The last page invites the learner to practice, so it need not be done.
-      guard let needed = (try? classroom.lesson(id))?.steps.dropLast() else { continue }
+      guard let needed = (try? loaded.lesson(id))?.steps.dropLast() else { continue }
       if steps.isSuperset(of: needed.map { StudyLink(lesson: id, step: $0.id) }) {
         finished.insert(id)
       }

@@ -21,7 +21,7 @@ package struct ExamScreen {
   /// - Parameter options: the options that each suggested command needs for this learner and
   ///   course.
   package init?(_ session: any Session, _ spans: [Span], options: [String]) {
-    guard let exam = session.examStatus, let verdict = exam.verdict else { return nil }
+    guard let exam = session.asExam?.examStatus, let verdict = exam.verdict else { return nil }
     for (index, span) in spans.enumerated() {
       guard case .endOfPassage(.scorecard(.exam, let card)) = span.source else { continue }
       self.session = session

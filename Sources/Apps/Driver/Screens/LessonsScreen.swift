@@ -25,7 +25,7 @@ package struct LessonsScreen {
 
   /// The open lesson, or else the one to take next.
   private var current: String? {
-    session?.lessonPosition?.lesson.id ?? report.overview.last
+    session?.asLesson?.lessonPosition?.lesson.id ?? report.overview.last
       ?? report.course.next(on: report.track, passed: report.overview.completed)?.id
   }
 
@@ -101,7 +101,7 @@ package struct LessonsScreen {
       if isGrid, screen.language != .english {
         return row + [Span(.note, (" " + title).replacing(" " + item.id, with: ""))]
       }
-      let minutes: Int? = report.classroom.outline(of: item).minutes
+      let minutes: Int? = report.loaded.outline(of: item).minutes
       let length: String = minutes.map { Text(minutes: $0)[screen.language] } ?? ""
       row.append(
         Span(.note, length.padded(to: idWidth - item.id.displayWidth + 9, alignment: .right)))

@@ -87,7 +87,7 @@ struct ClassOverview {
     grade.time = attempt.transcript.lines.last?.record.time ?? 0
     grade.outline = outline
     grade.outline?.wrongPredictions = attempt.wrongPredictions
-    if !grade.isCompleted, file.mode != "exam" {
+    if !grade.isCompleted, file.mode != .exam {
       grade.outline?.stoppedAt = attempt.items.first { $0.outcome == .open }?.id
     }
     return grade
@@ -98,7 +98,7 @@ struct ClassOverview {
     let attempt: RecordedAttempt? = student.attempt
     let end: Int64? = attempt.flatMap { window.end(of: $0.transcript.clock) }
     let items: [ScoredItem] = attempt?.items ?? []
-    let isExam: Bool = file.mode == "exam"
+    let isExam: Bool = file.mode == .exam
     let isRunning: Bool = end ?? 0 > now
     let state: String =
       if attempt == nil {

@@ -65,7 +65,7 @@ final class ClassProgress {
       attempt = RecordedAttempt(
         transcript, items: items(of: start), lessons: factory.lessons(of: transcript)
       ) {
-        (start.kind == "quiz" ? question($0, start) : nil)?.wording(of: $1) ?? Text($1, $1)
+        (start.kind == .quiz ? question($0, start) : nil)?.wording(of: $1) ?? Text($1, $1)
       }
     }
     cache[path] = (stamp, attempt)
@@ -74,16 +74,16 @@ final class ClassProgress {
 
   /// The items of an attempt before its first input. This also collects their titles.
   private func items(of start: SessionStart) -> [ScoredItem] {
-    let classroom: LoadedCourse? = try? factory.classroom()
-    guard start.kind != "lesson" else {
-      guard let lesson = try? classroom?.lesson(start.lesson) else { return [] }
+    let loaded: LoadedCourse? = try? factory.loadedCourse()
+    guard start.kind != .lesson else {
+      guard let lesson = try? loaded?.lesson(start.lesson) else { return [] }
       if outline.titles.isEmpty { outline.addTitles(of: lesson) }
       return lesson.steps.filter { start.provenance.steps.contains($0.id) }.map {
         ScoredItem(id: $0.id, kind: $0.kind.rawValue, maximum: $0.points * 1_000)
       }
     }
-    let practice: Practice? = try? classroom?.practice(for: start.kind)
-    let isExam: Bool = start.kind == "exam"
+    let practice: Practice? = try? loaded?.practice(for: start.kind)
+    let isExam: Bool = start.kind == .exam
     for id in start.chosen where weights[id] == nil {
       let task: ExamTask? = practice?.task(id).flatMap { try? ExamTask($0, seed: start.seed) }
       weights[id] = task?.weight ?? 1
@@ -95,7 +95,7 @@ final class ClassProgress {
   }
 
   private func question(_ id: String, _ start: SessionStart) -> QuizQuestion? {
-    (try? factory.classroom().practice(for: "quiz"))?.question(id).flatMap {
+    (try? factory.loadedCourse().practice(for: .quiz))?.question(id).flatMap {
       try? QuizQuestion($0, seed: start.seed)
     }
   }

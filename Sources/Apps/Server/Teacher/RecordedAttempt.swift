@@ -29,7 +29,7 @@ struct RecordedAttempt {
     self.transcript = transcript
     items = untouched
     arrival = transcript.startDate
-    let isExam: Bool = transcript.start?.kind == "exam"
+    let isExam: Bool = transcript.start?.kind == .exam
     let found = Mistakes(transcript, lessons: lessons)
     for (number, line) in transcript.lines.enumerated() {
       let record: LineRecord = line.record
@@ -90,7 +90,7 @@ struct RecordedAttempt {
     let tries: Int = max(failures, item.attempts)
     if tries >= 3 { return Text("\(tries) failed tries", "失败 \(tries) 次") }
     if item.hints >= 2 { return Text("\(item.hints) hints", "已用 \(item.hints) 条提示") }
-    guard minutes >= (transcript.start?.kind == "exam" ? 15 : 10) else { return nil }
+    guard minutes >= (transcript.start?.kind == .exam ? 15 : 10) else { return nil }
     return Text("\(minutes) minutes at this step", "在这一步已有 \(minutes) 分钟")
   }
 }

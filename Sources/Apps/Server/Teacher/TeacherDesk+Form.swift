@@ -38,7 +38,7 @@ extension TeacherDesk {
     }
     change.summary =
       stored == nil ? Text("created: \(list)", "创建：\(list)") : Text("changed \(list)", "修改：\(list)")
-    guard let assignment = stored?.assignment, assignment.file.mode == "exam",
+    guard let assignment = stored?.assignment, assignment.file.mode == .exam,
       try !validated(change).file.work.continues(assignment.file.work)
     else { return change }
     let ends: [Int64] = progress(of: assignment).compactMap { student in

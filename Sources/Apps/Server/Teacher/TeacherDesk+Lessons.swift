@@ -19,7 +19,7 @@ extension TeacherDesk {
         name + "/" + $0.folder
       }
     }
-    return try course.classroom().course.present.map { ($0.id, $0.title) }
+    return try course.loadedCourse().course.present.map { ($0.id, $0.title) }
       + uploaded.map { name in
         let label: String = Disk.isFolder(path(of: name)) ? name + "/" : name
         return ("./" + name, Text(label, label))

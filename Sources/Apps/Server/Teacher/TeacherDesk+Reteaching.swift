@@ -44,7 +44,7 @@ extension TeacherDesk {
       let factory = assignments.current().valid.first(where: {
         Self.digest($0.file.id) == keys.first
       })?.factory,
-      let id = try factory.classroom().course.present.map(\.id).first(where: {
+      let id = try factory.loadedCourse().course.present.map(\.id).first(where: {
         Self.digest($0) == keys.last
       })
     else { throw WebError.notFound }

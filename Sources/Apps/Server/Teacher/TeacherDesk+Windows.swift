@@ -26,7 +26,7 @@ extension TeacherDesk {
     var (change, assignment): (Change, AssignmentFolder.Assignment) = try open(request)
     change.draft.set(field, nil)
     change.summary = field == "closed" ? Text("reopened", "已重新开放") : Text("restored", "已取消归档")
-    guard assignment.file.mode == "exam",
+    guard assignment.file.mode == .exam,
       let ended = field == "closed" ? assignment.file.closed : assignment.file.archived
     else { return change }
     let file: AssignmentFile = try validated(change).file

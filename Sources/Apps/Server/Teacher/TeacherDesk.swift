@@ -104,7 +104,7 @@ final class TeacherDesk {
   func progress(of assignment: AssignmentFolder.Assignment) -> [ClassProgress.Student] {
     let known: ClassProgress? = watched[assignment.file.id]
     let isCurrent: Bool =
-      (try? known?.factory.classroom()) === (try? assignment.factory.classroom())
+      (try? known?.factory.loadedCourse()) === (try? assignment.factory.loadedCourse())
     let current: ClassProgress =
       (isCurrent && known?.work == assignment.file.work ? known : nil) ?? ClassProgress(assignment)
     // Parsed transcripts take memory, and a teacher watches few assignments at a time.
@@ -202,17 +202,17 @@ final class TeacherDesk {
   }
 
   private func choices(_ language: Language) throws -> Value {
-    let classroom: LoadedCourse = try course.classroom()
+    let loaded: LoadedCourse = try course.loadedCourse()
     let options = { (items: [(id: String, name: Text)]) -> Value in
       .array(items.map { ["id": .string($0.id), "name": .string($0.name[language])] })
     }
-    let quiz: Practice? = try? classroom.practice(for: "quiz")
-    let exam: Practice? = try? classroom.practice(for: "exam")
+    let quiz: Practice? = try? loaded.practice(for: .quiz)
+    let exam: Practice? = try? loaded.practice(for: .exam)
     let exams: [String] = exam?.exams.map(\.id) ?? []
     return [
       "lesson": options(try lessons()),
       "quiz": options(
-        (quiz?.subjects ?? []).map { ($0, classroom.course.find($0)?.title ?? Text($0, $0)) }),
+        (quiz?.subjects ?? []).map { ($0, loaded.course.find($0)?.title ?? Text($0, $0)) }),
       "exam": options(
         exams.map { ($0, Text($0.uppercased(), $0.uppercased())) }
           + (exam?.topics ?? []).map { ($0.id, $0.name) }),

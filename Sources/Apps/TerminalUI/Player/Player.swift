@@ -178,7 +178,7 @@ package final class Player {
   }
 
   private func makeDriver(_ session: any Session, _ cursor: ReplayCursor) -> TerminalDriver {
-    let recording = Recording(CastHeader(), SessionStart(kind: "playback"))
+    let recording = Recording(CastHeader(), SessionStart(kind: .sandbox))
     recording.adopt(cursor.replay.deferredFiles)
     let driver = SessionDriver(session, recording: recording, frontEnd: TerminalFrontEnd(profile))
     driver.frontEnd.viewFeed = cursor.feed

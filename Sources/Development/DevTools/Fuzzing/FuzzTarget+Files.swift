@@ -123,7 +123,7 @@ extension FuzzTarget {
 
   private static func sampleCast() -> String {
     let world = WorldSetup.numbered(1)
-    let start = SessionStart(kind: "sandbox", setup: ["world": world.tree])
+    let start = SessionStart(kind: .sandbox, setup: ["world": world.tree])
     var session: any Session = LessonStart(world).sandbox(SessionSettings(), isManual: false)
     var (recorder, lines) = Recorder.begin(CastHeader(), start, at: 0)
     for line in ["kubectl get pods", "kubectl create deployment a --image=nginx", "sleep 1"] {

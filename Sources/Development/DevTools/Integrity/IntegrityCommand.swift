@@ -47,12 +47,12 @@ struct IntegrityCommand: ParsableCommand {
 
   mutating func run() throws {
     let factory = SessionFactory(lessons: lessons)
-    let classroom = try factory.classroom()
+    let loaded = try factory.loadedCourse()
     var texts = (Disk.list(transcripts) ?? []).filter { $0.hasSuffix(".cast") }
       .compactMap { Disk.read(transcripts + "/" + $0).text }
-    for item in classroom.course.present {
+    for item in loaded.course.present {
       texts.append(
-        try LessonRecording(classroom.lesson(item.id), factory, makesMistakes: true).text)
+        try LessonRecording(loaded.lesson(item.id), factory, makesMistakes: true).text)
     }
     let entries = try texts.map { text in
       let grade = Grader(factory: factory).grade(text, file: "")

@@ -52,7 +52,7 @@ package struct FastInputs: Sendable {
   }
 
   private static func items(of transcript: Transcript) -> [Item] {
-    let isExam: Bool = transcript.start?.kind == "exam"
+    let isExam: Bool = transcript.start?.kind == .exam
     var items: [Item] = []
     var previous: LineRecord?
     var wasNavigation: Bool = false

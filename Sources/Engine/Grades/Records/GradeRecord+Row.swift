@@ -49,7 +49,7 @@ extension GradeRecord {
 
   package func summary(in language: Language, forStudent: Bool = false) -> GradeSummary {
     // An exam's score so far would tell a student which tasks are solved.
-    let isHidden: Bool = forStudent && state == .inProgress && assignment?.mode == "exam"
+    let isHidden: Bool = forStudent && state == .inProgress && assignment?.mode == .exam
     return GradeSummary(
       state: state, percent: points?.percent,
       earned: isHidden ? nil : (earnedByUpload ?? earned)?.percent,
@@ -152,7 +152,7 @@ extension GradeRecord {
       "\(label.chinese)：目前得分 \(score)；\(outlook.chinese)")
     guard isLatest, case .attempt? = continuation else { return }
     row.outline?.stoppedAt = nil
-    guard row.kind == "exam" else { return }
+    guard row.kind == .exam else { return }
     // The replay ended the exam to find its score so far.
     row.isCompleted = false
     row.flags.removeAll { $0.code == .unfinished }

@@ -103,7 +103,7 @@ package struct ScheduledAttempt: Sendable {
   /// A shorter limit is valid, because the teacher may have raised it after this exam ended.
   private mutating func checkTimeLimit(_ window: StudentWindow) {
     let found: Int = grade.minutes ?? 0
-    guard grade.kind == "exam", let allowed = window.minutes(of: grade.history.clock),
+    guard grade.kind == .exam, let allowed = window.minutes(of: grade.history.clock),
       found < 1 || found > allowed
     else { return }
     let learner: String = Value.string(grade.learner).json(escapingHTML: false)

@@ -78,11 +78,11 @@ package struct ClassReport: Sendable {
   private func text(_ text: String) -> Value { .string(text.inOneLine) }
 
   private mutating func groupIndex(_ grade: Grade, _ outline: StepOutline) -> Int {
-    let key = [grade.kind, grade.kind == "lesson" ? grade.lesson : grade.assignment]
+    let key = [grade.kindName, grade.kind == .lesson ? grade.lesson : grade.assignment]
     if let index = groupIndices[key] { return index }
     var title = outline.title
     if title == .none {
-      let mode = Grade.modeTitles[grade.kind] ?? Text(grade.kind, grade.kind)
+      let mode = grade.kind.flatMap { Grade.modeTitles[$0] } ?? Text(grade.kindName, grade.kindName)
       title = Text("\(mode.english) \(key[1])".trimmed, "\(mode.chinese) \(key[1])".trimmed)
     }
     groupIndices[key] = groups.count
@@ -121,8 +121,8 @@ package struct ClassReport: Sendable {
 }
 
 extension Grade {
-  fileprivate static let modeTitles: [String: Text] = [
-    "lesson": Text("Lesson", "课程"), "quiz": Text("Quiz", "测验"), "exam": Text("Exam", "考试"),
-    "interview": Text("Interview", "面试"),
+  fileprivate static let modeTitles: [SessionMode: Text] = [
+    .lesson: Text("Lesson", "课程"), .quiz: Text("Quiz", "测验"), .exam: Text("Exam", "考试"),
+    .interview: Text("Interview", "面试"),
   ]
 }

@@ -38,7 +38,7 @@ extension Grade {
     let score: String = replayedPoints?.score.points ?? ""
     let maximum: String = replayedPoints?.maximum.points ?? ""
     let row: [String] = [
-      file, learner, lesson.isEmpty ? kind : lesson, score, maximum,
+      file, learner, lesson.isEmpty ? kindName : lesson, score, maximum,
       (byStudent ? hasStudentPassed : hasPassed).map { $0 ? "yes" : "no" } ?? "", String(lines),
       String(time / 1_000),
       messages.joined(separator: "; "), status.rawValue, student, name, assignment,

@@ -98,7 +98,7 @@ extension Grade {
     var parts = [[student.isEmpty ? learner : student, name].joined(separator: " ").trimmed]
     parts.append(title)
     if !seed.isEmpty {
-      let mode = Text(kind, chineseTerms[kind] ?? kind)[language]
+      let mode = Text(kindName, chineseTerms[kindName] ?? kindName)[language]
       parts.append([mode, lesson].filter { !$0.isEmpty }.joined(separator: " "))
       parts.append(Text("seed \(seed)", "种子 \(seed)")[language])
       if let minutes { parts.append(Text("\(minutes)-minute limit", "限时 \(minutes) 分钟")[language]) }

@@ -4,9 +4,15 @@ import TranscriptFormat
 import Tree
 
 extension Grade {
+  /// The kind as reports write it; empty if there is none.
+  package var kindName: String {
+    get { kind?.rawValue ?? "" }
+    set { kind = SessionMode(rawValue: newValue) }
+  }
+
   private static var textFields: [(key: String, path: WritableKeyPath<Grade, String>)] {
     [
-      ("file", \.file), ("mode", \.kind), ("learner", \.learner), ("student", \.student),
+      ("file", \.file), ("mode", \.kindName), ("learner", \.learner), ("student", \.student),
       ("name", \.name), ("assignment", \.assignment), ("lesson", \.lesson),
       ("lessonVersion", \.lessonVersion), ("replayedVersion", \.replayedVersion),
       ("content", \.content), ("seed", \.seed), ("started", \.started), ("finished", \.finished),

@@ -50,7 +50,7 @@ package struct ReteachingTable: Sendable {
         mistake.text = Text(
           mistake.text.english.isEmpty ? made.text.english : mistake.text.english,
           mistake.text.chinese.isEmpty ? made.text.chinese : mistake.text.chinese)
-        if attempt.kind != "lesson" { mistake.item = attempt.outline?.titles[firstTry.item] }
+        if attempt.kind != .lesson { mistake.item = attempt.outline?.titles[firstTry.item] }
         tallies[topic]?.mistakes[[firstTry.item, made.key]] = mistake
       }
     }

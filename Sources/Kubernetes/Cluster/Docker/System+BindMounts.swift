@@ -83,7 +83,7 @@ extension System {
       let batch = pending.prefix(200)
       pending.removeFirst(batch.count)
       let paths = batch.map { World.diskPath($0.path) + ($0.isFolder ? "/" : "") }
-      let answers = try walking(root, for: .copying) { system throws(Halt) in
+      let answers = try traversing(root, for: .copying) { system throws(Halt) in
         try system.diskFiles(paths)
       }
       for (item, answer) in zip(batch, answers) {

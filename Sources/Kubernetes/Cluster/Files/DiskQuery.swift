@@ -11,7 +11,7 @@ package struct DiskQuery: Sendable {
   package static let everything: String = "**"
   /// The glob for `ls` without `-a`.
   package static let visible: String = "[!.]*"
-  /// The maximum number of entries in one response, and in one walk.
+  /// The maximum number of entries in one response, and in one traversal.
   package static let entryLimit = Limit(5_000, "entries in a listing of your disk", "个条目（列出真实磁盘）")
   /// What the budget of `rows` is at the start of a line.
   package static let searchLimit = Limit(mebibytes: 8, "in a search of your disk", "（搜索真实磁盘）")

@@ -2,7 +2,7 @@ import Simulation
 
 /// Why a program reads the files of a folder on the real disk. The driver's read policy uses it to
 /// decide which files to allow. It is not recorded in the transcript.
-package struct DiskWalk: Sendable {
+package struct DiskTraversal: Sendable {
   package enum Purpose: Sendable {
     /// Helm needs the file to load or render a chart.
     case chart
@@ -37,14 +37,15 @@ package struct DiskWalk: Sendable {
 }
 
 extension System {
-  /// Runs `work` with its disk reads marked as part of a walk from `root`.
-  package mutating func walking<Result>(
-    _ root: String, for purpose: DiskWalk.Purpose, _ work: (inout System) throws(Halt) -> Result
+  /// Runs `work` with its disk reads marked as part of a traversal from `root`.
+  package mutating func traversing<Result>(
+    _ root: String, for purpose: DiskTraversal.Purpose,
+    _ work: (inout System) throws(Halt) -> Result
   ) throws(Halt) -> Result {
-    let outer: DiskWalk? = diskWalk
-    diskWalk = DiskWalk(purpose: purpose, root: World.diskPath(absolute(root)))
+    let outer: DiskTraversal? = diskTraversal
+    diskTraversal = DiskTraversal(purpose: purpose, root: World.diskPath(absolute(root)))
     defer {
-      diskWalk = outer
+      diskTraversal = outer
       prefetched = [:]
     }
     return try work(&self)
@@ -52,10 +53,10 @@ extension System {
 }
 
 extension World {
-  /// The walk of the typed command that waits for this file.
-  package func walk(waitingFor path: String) -> DiskWalk? {
+  /// The traversal of the typed command that waits for this file.
+  package func traversal(waitingFor path: String) -> DiskTraversal? {
     for pid in commands(waitingFor: path) {
-      if case .diskFiles(_, let walk?)? = processes[pid].tape.pending { return walk }
+      if case .diskFiles(_, let traversal?)? = processes[pid].tape.pending { return traversal }
     }
     return nil
   }

@@ -17,7 +17,7 @@ package enum Syscall: Sendable {
   /// in `/` lists a directory, with one name per line and a `/` after each subdirectory.
   case diskFile(String)
   /// Reads several such files with a single wait.
-  case diskFiles([String], DiskWalk?)
+  case diskFiles([String], DiskTraversal?)
   /// Opens text in the learner's real editor.
   case edit(Edit)
   /// Reads a typed line.

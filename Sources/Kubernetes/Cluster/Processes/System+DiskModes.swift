@@ -8,8 +8,8 @@ extension System {
     let request: String = modeRequest(for: folder)
     let answer: SyscallResult =
       if let cached = prefetched[request] { cached } else { try perform(.diskFile(request)) }
-    // A walk needs the modes once for each file, so cache them until it ends.
-    if diskWalk != nil { prefetched[request] = answer }
+    // A traversal needs the modes once for each file, so cache them until it ends.
+    if diskTraversal != nil { prefetched[request] = answer }
     return Self.modes(in: answer)
   }
 

@@ -142,10 +142,10 @@ extension System {
     return problem == "is a directory" ? .folder : .missing(problem)
   }
 
-  /// Like `content(at:)`, but inside a copying walk, so that the transcript does not record the
+  /// Like `content(at:)`, but inside a copying traversal, so that the transcript does not record the
   /// file's text.
   package mutating func probe(_ path: String) throws(Halt) -> ContentLookup {
-    try walking(path, for: .copying) { system throws(Halt) in try system.content(at: path) }
+    try traversing(path, for: .copying) { system throws(Halt) in try system.content(at: path) }
   }
 
   /// Looks up a path in the simulated file system only. Returns nil if only the real disk can tell.

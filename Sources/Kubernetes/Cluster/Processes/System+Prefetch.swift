@@ -15,12 +15,12 @@ extension System {
 
   mutating func diskFile(_ path: String) throws(Halt) -> SyscallResult {
     if let file = prefetched.removeValue(forKey: path) { return file }
-    return diskWalk == nil ? try perform(.diskFile(path)) : try diskFiles([path])[0]
+    return diskTraversal == nil ? try perform(.diskFile(path)) : try diskFiles([path])[0]
   }
 
   mutating func diskFiles(_ requests: [String]) throws(Halt) -> [SyscallResult] {
     if requests.isEmpty { return [] }
-    guard case .batch(let files) = try perform(.diskFiles(requests, diskWalk)) else {
+    guard case .batch(let files) = try perform(.diskFiles(requests, diskTraversal)) else {
       preconditionFailure("files were answered by something else")
     }
     return files

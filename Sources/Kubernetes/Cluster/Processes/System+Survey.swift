@@ -70,7 +70,7 @@ extension System {
         for (name, node) in DiskQuery.entries(in: rows) {
           disk.nodes[folder + "/" + name] = .success(node)
           disk.names[folder, default: []].append(name)
-          // A link to a folder has size 0, and walks do not follow it.
+          // A link to a folder has size 0, and traversals do not follow it.
           if node.isFolder, node.diskSize != 0 { subfolders.append(folder + "/" + name) }
         }
       }

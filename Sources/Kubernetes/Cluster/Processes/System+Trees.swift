@@ -12,7 +12,7 @@ extension System {
     var found: [TarArchive.Entry] = []
     let (folder, name) = FilePath.split(absolutePath)
     let mode = simulatedFile(absolutePath) == nil ? try diskModes(in: folder)[name] : nil
-    try walking(absolutePath, for: .copying) { system throws(Halt) in
+    try traversing(absolutePath, for: .copying) { system throws(Halt) in
       try system.collect(absolutePath, "", &found, depth: 0, mode: mode)
     }
     return found
@@ -33,7 +33,7 @@ extension System {
       switch try content(at: path) {
       case .file(let content): node = FileNode(content, mode: mode)
       case .folder: node = FileNode(.folder, mode: mode)
-      case .missing(DiskWalk.omitted): return
+      case .missing(DiskTraversal.omitted): return
       case .missing:
         guard context.place == .workstation, try !entries(in: path).isEmpty else { return }
         node = FileNode(.folder, mode: mode)

@@ -35,7 +35,7 @@ import Tree
 /// - A program cannot look ahead past such a read, so use `prefetch` to read many files with a
 ///   single wait.
 /// - To get only names and sizes, use `survey`, which puts no file contents in the transcript.
-/// - Read a folder inside `walking`, which tells the read policy why the files are needed.
+/// - Read a folder inside `traversing`, which tells the read policy why the files are needed.
 /// - A copied disk file becomes a `DeferredFile`, whose contents enter the transcript only when
 ///   `FileNode.bytes` or `find` reads them. Code that only copies, measures or compares files must
 ///   therefore use `content`, or a `FileNode`'s `size`, `isFile` or `fingerprint`. A `DeferredFile`
@@ -46,7 +46,7 @@ import Tree
 /// - Replay: `+Effort`, `+Deadline`, `+Iterations`, `+Parts`, `Lookahead`, `ParsedInputs`
 /// - Streams: `+Output`, `+Typing`, `+PipedInput`, `+Editing`, `PipeReader`, `EndlessText`
 /// - Files: `+Files` (reading), `+FileWriting`, `+Trees`, and, for the real disk, `+Survey`,
-///   `+Prefetch` and `DiskWalk`
+///   `+Prefetch` and `DiskTraversal`
 /// - Processes and machines: `+Programs`, `+Processes`, `+Servers`, `+Machines`, `+Accounts`
 /// - Records for `why`: `+Reasons`, `CommandFailure`, `ClientNote`
 /// - Calls for one client or area: the folders `Docker`, `ControlPlane`, `Installation`, `Runtime`,
@@ -110,7 +110,7 @@ package struct System: Sendable {
   /// The inputs that the previous run parsed, and those that this run has needed so far.
   let earlierInputs: ParsedInputs?
   var parsedInputs: ParsedInputs?
-  var diskWalk: DiskWalk?
+  var diskTraversal: DiskTraversal?
   /// If set, these files replace the real disk, by absolute path.
   var diskCopy: [String: FileNode.Content]?
   /// The output and file changes that earlier runs have already applied.

@@ -40,20 +40,21 @@ struct BuildContext {
       break
     }
     guard isUsed else { return }
-    // The command reruns from its start after each wait for the disk. `keep` memoizes the walk so
+    // The command reruns from its start after each wait for the disk. `keep` memoizes the traversal so
     // far, and `keptOutcome` returns it on the rerun.
     let start = system.beginPart()
     defer { system.endPart() }
-    var walk = system.keptOutcome() as? Walk ?? Walk(sources: sources.map(Self.pattern))
-    while let path = walk.pendingFolders.popLast() {
-      try system.walking(folder, for: .building) { system throws(Halt) in
-        try read(path, in: folder, &walk, &system)
+    var traversal =
+      system.keptOutcome() as? Traversal ?? Traversal(sources: sources.map(Self.pattern))
+    while let path = traversal.pendingFolders.popLast() {
+      try system.traversing(folder, for: .building) { system throws(Halt) in
+        try read(path, in: folder, &traversal, &system)
       }
-      system.keep(walk, ofPartFrom: start)
+      system.keep(traversal, ofPartFrom: start)
     }
-    files = walk.files
-    size = walk.size
-    listed = walk.listed
+    files = traversal.files
+    size = traversal.size
+    listed = traversal.listed
   }
 
   /// The files of an archive on standard input. BuildKit applies no `.dockerignore` to these.
@@ -67,9 +68,9 @@ struct BuildContext {
     }
   }
 
-  /// The state of the walk through the context folder. It is saved after each folder, so that a
+  /// The state of the traversal through the context folder. It is saved after each folder, so that a
   /// build resumes from it after waiting for the disk.
-  private struct Walk: Sendable {
+  private struct Traversal: Sendable {
     var sources: [PathPattern]
     var files = FileTree()
     var listed: [String] = []
@@ -97,21 +98,23 @@ struct BuildContext {
 
   /// Lists the folder at `root + relativePath`, reads its needed files, and queues its subfolders.
   private func read(
-    _ relativePath: String, in root: String, _ walk: inout Walk, _ system: inout System
+    _ relativePath: String, in root: String, _ traversal: inout Traversal, _ system: inout System
   ) throws(Halt) {
     var entries = try system.entries(in: root + relativePath)
-    try system.spend(entries.count * (ignored.count + walk.sources.count))
-    if walk.listed.count < 500 { walk.listed += entries.map { relativePath + "/" + $0.name } }
+    try system.spend(entries.count * (ignored.count + traversal.sources.count))
+    if traversal.listed.count < 500 {
+      traversal.listed += entries.map { relativePath + "/" + $0.name }
+    }
     entries = entries.filter { name, isFolder in
       let path = relativePath + "/" + name
-      return walk.wants(path, isFolder: isFolder)
+      return traversal.wants(path, isFolder: isFolder)
         && (!ignored.excludes(path) || isFolder && ignored.mayInclude(below: path))
     }
     guard relativePath.count(where: { $0 == "/" }) < FileView.depthLimit.count else {
       throw system.refuse(FileView.depthLimit)
     }
-    walk.count += entries.count
-    guard walk.count <= Self.fileLimit.count else { throw system.refuse(Self.fileLimit) }
+    traversal.count += entries.count
+    guard traversal.count <= Self.fileLimit.count else { throw system.refuse(Self.fileLimit) }
     let isOnDisk = entries.contains {
       system.simulatedFile(root + relativePath + "/" + $0.name) == nil
     }
@@ -127,17 +130,17 @@ struct BuildContext {
         guard case .file(let content) = try system.content(at: root + path) else { continue }
         node = FileNode(content, mode: modes[name])
       }
-      if node.isFolder { walk.pendingFolders.append(path) }
+      if node.isFolder { traversal.pendingFolders.append(path) }
       if let target = node.target.map({ FilePath.absolute($0, in: relativePath) }),
-        !walk.wants(target, isFolder: false)
+        !traversal.wants(target, isFolder: false)
       {
         // COPY follows a symbolic link that is its source, so walk again to read the target.
-        walk.sources.append(Self.pattern(target))
-        walk.pendingFolders.append("")
+        traversal.sources.append(Self.pattern(target))
+        traversal.pendingFolders.append("")
       }
-      guard walk.files[path] == nil, !ignored.excludes(path) else { continue }
-      walk.files[path] = .node(node)
-      walk.size += node.size
+      guard traversal.files[path] == nil, !ignored.excludes(path) else { continue }
+      traversal.files[path] = .node(node)
+      traversal.size += node.size
     }
   }
 }

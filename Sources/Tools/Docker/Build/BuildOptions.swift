@@ -91,7 +91,7 @@ struct BuildOptions {
       return
     }
     let path = source ?? id
-    let found: ContentLookup = try docker.system.walking(path, for: .secret) {
+    let found: ContentLookup = try docker.system.traversing(path, for: .secret) {
       system throws(Halt) in
       try system.content(at: path)
     }

@@ -77,7 +77,7 @@ enum ChartFolder {
       let (parent, name): (String, String) = FilePath.split(withinChart(path))
       return texts.contains { $0.contains(parent.isEmpty ? "\"" + name : "\"" + parent + "/") }
     }
-    files = try system.walking(folder, for: .copying) { system throws(Halt) in
+    files = try system.traversing(folder, for: .copying) { system throws(Halt) in
       try system.prefetch(files.compactMap(\.unread))
       var all: [ChartFile] = files.filter { $0.unread == nil }
       for file in files {
@@ -118,9 +118,9 @@ enum ChartFolder {
   }
 
   static func contents(
-    of paths: [String], for purpose: DiskWalk.Purpose = .chart, _ system: inout System
+    of paths: [String], for purpose: DiskTraversal.Purpose = .chart, _ system: inout System
   ) throws(Halt) -> [String] {
-    try system.walking(".", for: purpose) { system throws(Halt) in
+    try system.traversing(".", for: purpose) { system throws(Halt) in
       try system.prefetch(paths)
       return try paths.map { path throws(Halt) in
         switch try system.find(path) {
@@ -133,7 +133,7 @@ enum ChartFolder {
   }
 
   private static func fill(
-    _ files: inout [ChartFile], for purpose: DiskWalk.Purpose, _ system: inout System,
+    _ files: inout [ChartFile], for purpose: DiskTraversal.Purpose, _ system: inout System,
     where isWanted: (String) -> Bool
   ) throws(Halt) {
     let indices: [Int] = files.indices.filter {

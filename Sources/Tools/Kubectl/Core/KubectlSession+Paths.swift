@@ -55,7 +55,7 @@ extension KubectlSession {
           fatalErrors.append(.message("the path \(goQuoted(path)) does not exist"))
         case .missing(let reason): problems.append(.message("open \(path): \(reason)"))
         case .folder:
-          try system.walking(path, for: .reading) { system throws(Halt) in
+          try system.traversing(path, for: .reading) { system throws(Halt) in
             try Self.readFolder(path, flags.bool("recursive"), &texts, &problems, &system)
           }
           if texts.isEmpty, fatalErrors.isEmpty, problems.isEmpty {

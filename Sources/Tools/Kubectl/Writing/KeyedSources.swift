@@ -76,7 +76,7 @@ struct KeyedSources {
     for (name, isFolder) in try kubectl.system.entries(in: folder)
     where !isFolder && NameRules.configMapKey(name).isEmpty {
       let path = folder.hasSuffix("/") ? folder + name : folder + "/" + name
-      let found = try kubectl.system.walking(folder, for: .reading) { system throws(Halt) in
+      let found = try kubectl.system.traversing(folder, for: .reading) { system throws(Halt) in
         try system.find(path)
       }
       switch found {

@@ -23,7 +23,7 @@ struct Chmod: Command {
     let change = try change(operand, &system)
     var status: Int32 = 0
     for path in operands {
-      try system.walking(path, for: .copying) { system throws(Halt) in
+      try system.traversing(path, for: .copying) { system throws(Halt) in
         status = max(status, try apply(change, to: path, options.has("R"), &system))
       }
     }

@@ -39,7 +39,7 @@ struct Cp: Command {
       // directory.
       let isFollowed = isContents || source.hasSuffix("/")
       let origin = isFollowed && system.isLink(source) ? system.realPath(source) ?? source : source
-      let problem: String? = try system.walking(origin, for: .copying) { system throws(Halt) in
+      let problem: String? = try system.traversing(origin, for: .copying) { system throws(Halt) in
         if let problem = try obstacle(source, destination, &system) { return problem }
         return try copy(
           origin, destination, isRecursive, keepsOwner, name == "cp" && options.has("v"), &system)
@@ -110,7 +110,7 @@ struct Cp: Command {
     switch try system.content(at: source) {
     case .missing(FileProblem.denied.text):
       return "cannot open '\(source)' for reading: Permission denied"
-    case .missing(DiskWalk.omitted): break
+    case .missing(DiskTraversal.omitted): break
     case .missing: return "cannot stat '\(source)': No such file or directory"
     case .file(let content):
       if let problem = system.writeFile(target, content: content) {

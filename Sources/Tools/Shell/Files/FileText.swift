@@ -55,7 +55,7 @@ extension System {
   }
 
   /// Copies a file that exists only on the real disk into the world, with its mode, so that it can be changed.
-  /// Returns false if the read policy leaves it out of a walk.
+  /// Returns false if the read policy leaves it out of a traversal.
   @discardableResult
   mutating func copyUp(_ path: String) throws(Halt) -> Bool {
     guard simulatedFile(path) == nil else { return true }
@@ -65,12 +65,12 @@ extension System {
       writeFile(path, content: content)
       _ = changeNode(at: path) { $0.mode = mode }
     case .folder: makeFolder(path)
-    case .missing(let reason): return reason != DiskWalk.omitted
+    case .missing(let reason): return reason != DiskTraversal.omitted
     }
     return true
   }
 
-  /// True for a symbolic link, which directory walks do not follow.
+  /// True for a symbolic link, which directory traversals do not follow.
   mutating func isLink(_ path: String) -> Bool {
     (try? node(at: path, followsLast: false).get())?.target != nil
   }

@@ -22,7 +22,7 @@ struct Find: Command {
         status = 1
         continue
       }
-      try search.walk(start, 0, &system)
+      try search.traversal(start, 0, &system)
     }
     return status
   }
@@ -124,14 +124,14 @@ private struct Search {
     return .age(sign: sign, Int64(number), unitSeconds: word == "-mtime" ? 86_400 : 60)
   }
 
-  /// Fetches the real disk's listing below `start` before the walk.
+  /// Fetches the real disk's listing below `start` before the traversal.
   mutating func survey(_ start: String, _ system: inout System) throws(Halt) {
     // `-empty` looks one level further.
     let looksInside: Bool = tests.contains { if case .empty = $0.test { true } else { false } }
     disk = try system.survey([start], depth: depth.upperBound +| (looksInside ? 1 : 0))
   }
 
-  func walk(_ path: String, _ level: Int, _ system: inout System) throws(Halt) {
+  func traversal(_ path: String, _ level: Int, _ system: inout System) throws(Halt) {
     try system.spend(20)
     guard case .success(let node) = system.node(at: path, followsLast: false, or: disk) else {
       return
@@ -142,7 +142,7 @@ private struct Search {
         return system.printError("find: ‘\(path)’: Permission denied")
       }
       for name in names {
-        try walk((path.hasSuffix("/") ? path : path + "/") + name, level + 1, &system)
+        try traversal((path.hasSuffix("/") ? path : path + "/") + name, level + 1, &system)
       }
     }
     if deletes, matches(path, node, level, &system), let problem = system.removeFile(path) {

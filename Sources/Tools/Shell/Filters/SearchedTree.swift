@@ -54,7 +54,7 @@ struct SearchedTree {
         diskTexts[system.absolute(path)] = ""
         if (try? system.node(at: path, or: disk).get())?.size != 0 { pathsToRead.append(path) }
       }
-      try system.walking(root, for: .copying) { system throws(Halt) in
+      try system.traversing(root, for: .copying) { system throws(Halt) in
         try system.prefetch(pathsToRead)
         for path in pathsToRead {
           let text: String? = if let text = try system.find(path).text { text } else { nil }

@@ -1,4 +1,5 @@
 import Messages
+import Scoring
 
 /// A command that controls a lesson, a quiz, an interview or an exam, and that the learner can also
 /// type as an English or Chinese phrase.

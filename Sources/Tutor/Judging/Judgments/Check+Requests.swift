@@ -3,8 +3,8 @@ import Console
 import Snapshots
 
 /// Finds the network requests that a task's checks send, so that the web page can draw them in the
-/// goal's picture. A scene is the console that is being judged.
-extension Check.Scene {
+/// goal's picture.
+extension JudgedState {
   /// The most commands whose requests are drawn.
   private static let drawnLineLimit: Int = 3
 

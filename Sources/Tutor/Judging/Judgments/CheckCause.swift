@@ -15,12 +15,12 @@ package struct CheckCause: Sendable {
   package var commands: [String] { answer?.chain.compactMap(\.fixCommand) ?? [] }
 }
 
-/// Explains a task's failed checks to the learner. A scene is the console that is being judged, and
-/// an `Answer` is the result of `why`: a chain of reasons that ends at a root cause.
-extension Check.Scene {
+/// Explains a task's failed checks to the learner.
+/// An `Answer` is the result of `why`: a chain of reasons that ends at a root cause.
+extension JudgedState {
   package func cause(ofFailing checks: [Check]) -> CheckCause? {
     for check in checks {
-      var cache: Check.OutputCache = [:]
+      var cache: OutputCache = [:]
       guard ![check].allHold(in: self, &cache) else { continue }
       // The cache's keys are the commands that this check has just run.
       if let found = check.body.cause(in: self, line: cache.keys.min()) { return found }

@@ -19,7 +19,7 @@ struct GuardTrial: Sendable {
   /// Bounds the work of one wait, for a large or a busy cluster.
   private static let mostEvents: Int = 50_000
 
-  private(set) var scene: Check.Scene
+  private(set) var judged: JudgedState
   /// The inventory when the task began.
   let start: Inventory
   /// The inventory after the last wait.
@@ -30,19 +30,19 @@ struct GuardTrial: Sendable {
   /// True if the last wait reached `mostEvents`.
   private(set) var isCutShort: Bool = false
 
-  init(_ scene: Check.Scene, start: Inventory, replacesPods: Bool) {
-    self.scene = scene.detached
+  init(_ judged: JudgedState, start: Inventory, replacesPods: Bool) {
+    self.judged = judged.detached
     self.start = start
     inventory = start
     // This includes a pod that was relabeled out of its controller, which would not be recreated.
-    let pods: [any Record] = (replacesPods ? scene.console.records(ofKind: "pods") : []).filter {
+    let pods: [any Record] = (replacesPods ? judged.console.records(ofKind: "pods") : []).filter {
       pod in
       !pod.namespace.hasPrefix("kube-")
         && pod.metadata.controller.map { Self.controllers.contains($0.kind) }
           ?? pod.hasGeneratedName
     }
     hasReplacedPods = !pods.isEmpty
-    self.scene.runAsAdministrator(
+    self.judged.runAsAdministrator(
       Dictionary(grouping: pods) { $0.namespace }.sorted { $0.key < $1.key }.map {
         namespace, pods in
         "kubectl delete pods --now --wait=false -n \(namespace) "
@@ -73,10 +73,10 @@ struct GuardTrial: Sendable {
   /// The trial after this much more simulated time.
   func after(seconds: Int64) -> GuardTrial {
     var trial: GuardTrial = self
-    let end: Instant = scene.console.world.now + .seconds(seconds)
+    let end: Instant = judged.console.world.now + .seconds(seconds)
     trial.isCutShort =
-      trial.scene.console.run(toward: end, atMost: Self.mostEvents) >= Self.mostEvents
-    trial.inventory = Inventory(trial.scene.console)
+      trial.judged.console.run(toward: end, atMost: Self.mostEvents) >= Self.mostEvents
+    trial.inventory = Inventory(trial.judged.console)
     trial.newRoles = trial.inventory.newRoles(since: start)
     return trial
   }

@@ -35,14 +35,14 @@ enum Invariant: Sendable {
   func holds(in trial: GuardTrial) -> Bool {
     let now: Inventory = trial.inventory
     switch self {
-    case .check(let check, _): return [check].areMet(in: trial.scene)
+    case .check(let check, _): return [check].areMet(in: trial.judged)
     case .exists(let record):
       return now.objects[record.reference] != nil || trial.newRoles.contains(record.role)
     case .ready(let name): return now.ready.contains(name) || now.objects[name] == nil
     case .running(let name, let image):
       return now.containers[name] != nil
         || now.containers.contains { $0.value == image && trial.start.containers[$0.key] == nil }
-    case .externalNames: return trial.scene.resolvesExternalNames != false
+    case .externalNames: return trial.judged.resolvesExternalNames != false
     }
   }
 
@@ -57,9 +57,9 @@ enum Invariant: Sendable {
   }
 
   func differences(in trial: GuardTrial) -> [Difference] {
-    var cache: Check.OutputCache = [:]
+    var cache: OutputCache = [:]
     switch self {
-    case .check(let check, _): return check.differences(in: trial.scene, &cache)
+    case .check(let check, _): return check.differences(in: trial.judged, &cache)
     case .exists(let record):
       return [
         Difference(
@@ -93,7 +93,7 @@ enum Invariant: Sendable {
   static let corefile: String = "kube-system:configmap/coredns"
 }
 
-extension Check.Scene {
+extension JudgedState {
   /// Whether CoreDNS resolves an external name; nil without a ready CoreDNS pod. The query goes to
   /// the pod directly, because a task may begin with a broken Service.
   var resolvesExternalNames: Bool? {

@@ -7,10 +7,10 @@ import Timeline
 
 /// The result of each of a task's goals in one state. In an exam task, each mark is a goal.
 ///
-/// A goal is a list of checks that must all hold in the `scene`, the console that is judged. The
+/// A goal is a list of checks that must all hold in the judged state. The
 /// guards are requirements of every task; `SharedGuards` adds their `violations` afterward.
 package struct Judgment: Sendable {
-  package let scene: Check.Scene
+  package let judged: JudgedState
   let goals: [[Check]]
   /// False for a goal that fails or could not be checked.
   package internal(set) var met: [Bool] = []
@@ -27,28 +27,28 @@ package struct Judgment: Sendable {
   ///
   /// - Parameter stopsAtFailure: true to count the goals after a failed one as failed too.
   package init(
-    of goals: [[Check]], in scene: Check.Scene, stopsAtFailure: Bool = false,
-    _ cache: inout Check.OutputCache
+    of goals: [[Check]], in judged: JudgedState, stopsAtFailure: Bool = false,
+    _ cache: inout OutputCache
   ) {
-    self.init(goals, scene, stopsAtFailure, &cache)
-    guard !isSolved, let home = scene.afterLogin(for: goals.joined()) else { return }
-    var homeCache: Check.OutputCache = [:]
+    self.init(goals, judged, stopsAtFailure, &cache)
+    guard !isSolved, let home = judged.afterLogin(for: goals.joined()) else { return }
+    var homeCache: OutputCache = [:]
     let atHome = Judgment(goals, home, stopsAtFailure, &homeCache)
     if atHome.met.count(where: \.self) >= met.count(where: \.self) { self = atHome }
   }
 
   private init(
-    _ goals: [[Check]], _ scene: Check.Scene, _ stopsAtFailure: Bool,
-    _ cache: inout Check.OutputCache
+    _ goals: [[Check]], _ judged: JudgedState, _ stopsAtFailure: Bool,
+    _ cache: inout OutputCache
   ) {
-    var scene: Check.Scene = scene
+    var judged: JudgedState = judged
     // A goal whose check needs an unsimulated feature neither passes nor fails.
-    scene.findsLimitations = true
-    self.scene = scene
+    judged.findsLimitations = true
+    self.judged = judged
     self.goals = goals
     for (index, checks) in goals.enumerated() {
       let isSkipped: Bool = stopsAtFailure && hasFailedGoal
-      let isMet: Bool = !isSkipped && checks.allHold(in: scene, &cache)
+      let isMet: Bool = !isSkipped && checks.allHold(in: judged, &cache)
       if !isSkipped {
         limitations[index] =
           checks.flatMap(\.commands).compactMap { cache[$0.text]?.limitation }.first
@@ -57,14 +57,14 @@ package struct Judgment: Sendable {
     }
   }
 
-  package init(of goals: [[Check]], in scene: Check.Scene) {
-    var cache: Check.OutputCache = [:]
-    self.init(of: goals, in: scene, &cache)
+  package init(of goals: [[Check]], in judged: JudgedState) {
+    var cache: OutputCache = [:]
+    self.init(of: goals, in: judged, &cache)
   }
 
   /// Treats the result of a scenario's verify script as a single goal.
-  package init(of script: ScriptResult, in scene: Check.Scene) {
-    self.scene = scene
+  package init(of script: ScriptResult, in judged: JudgedState) {
+    self.judged = judged
     goals = [[]]
     limitations[0] = script.limitations.first { $0.mistake == nil }
     met = [script.exit == 0 && limitations.isEmpty]
@@ -73,7 +73,7 @@ package struct Judgment: Sendable {
   /// Keeps only the goals that are also met in another state.
   package mutating func intersect(with other: Judgment) {
     let both: [Bool] = zip(met, other.met).map { $0 && $1 }
-    // Keeps the scene in which a goal fails, so that its differences can be shown.
+    // Keeps the state in which a goal fails, so that its differences can be shown.
     if both != met { self = other }
     met = both
   }
@@ -89,23 +89,23 @@ package struct Judgment: Sendable {
   /// consequences.
   package func differences(ofGoal goal: Int) -> [Difference] {
     guard hasFailed(goal), !violations.contains(where: { $0.goal == goal }) else { return [] }
-    var cache: Check.OutputCache = [:]
-    let failing: Check? = goals[goal].first { ![$0].allHold(in: scene, &cache) }
+    var cache: OutputCache = [:]
+    let failing: Check? = goals[goal].first { ![$0].allHold(in: judged, &cache) }
     // A difference about the learner's input would reveal the expected command.
-    return (failing?.differences(in: scene, &cache) ?? []).filter { $0.subject != .input }
+    return (failing?.differences(in: judged, &cache) ?? []).filter { $0.subject != .input }
   }
 }
 
 extension [Check] {
   /// Like `allHold`, but with guards on, the learner's directory and default namespace do not matter.
-  func areMet(in scene: Check.Scene) -> Bool {
-    allHold(in: scene) || scene.afterLogin(for: self).map { allHold(in: $0) } == true
+  func areMet(in judged: JudgedState) -> Bool {
+    allHold(in: judged) || judged.afterLogin(for: self).map { allHold(in: $0) } == true
   }
 }
 
-extension Check.Scene {
-  /// The scene with the directory and the namespace of a new login; nil if that cannot matter to the checks.
-  fileprivate func afterLogin(for checks: some Sequence<Check>) -> Check.Scene? {
+extension JudgedState {
+  /// The state with the directory and the namespace of a new login; nil if that cannot matter to the checks.
+  fileprivate func afterLogin(for checks: some Sequence<Check>) -> JudgedState? {
     guard isGuarded, checks.contains(where: { !$0.commands.isEmpty }) else { return nil }
     let home: String = console.settings.homeHost == nil ? ShellSession.home : "/root"
     var lines: [String] =
@@ -116,19 +116,19 @@ extension Check.Scene {
       lines.append("kubectl config set-context --current --namespace=default")
     }
     guard !lines.isEmpty else { return nil }
-    var scene: Check.Scene = detached
-    scene.runAsAdministrator(lines)
-    return scene
+    var judged: JudgedState = detached
+    judged.runAsAdministrator(lines)
+    return judged
   }
 
   /// A copy with a new timeline, in which time can advance. On the learner's timeline, advancing
   /// would replay the commands that they have undone.
-  var detached: Check.Scene {
-    var scene: Check.Scene = self
-    scene.history = history ?? console.timeline
-    scene.console.timeline = Timeline(console.world)
-    scene.console.timeline.reduceCheckpoints()
-    return scene
+  var detached: JudgedState {
+    var judged: JudgedState = self
+    judged.history = history ?? console.timeline
+    judged.console.timeline = Timeline(console.world)
+    judged.console.timeline.reduceCheckpoints()
+    return judged
   }
 
   /// Runs commands as the administrator, without waiting for the cluster to react.

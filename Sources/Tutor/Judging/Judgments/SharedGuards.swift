@@ -41,22 +41,22 @@ package struct SharedGuards: Sendable {
   /// - Parameters:
   ///   - intendedStart: the start without the learner's additions from earlier steps, which they
   ///     may delete. The first solution also runs from there.
-  ///   - scene: turns the console after a solution into the scene that is judged.
+  ///   - judged: turns the console after a solution into the state that is judged.
   package init(
     _ policy: TaskPolicy, solutions: [[String]], start: DeferredConsole,
-    intendedStart: DeferredConsole? = nil, scene: @escaping @Sendable (Console) -> Check.Scene
+    intendedStart: DeferredConsole? = nil, judged: @escaping @Sendable (Console) -> JudgedState
   ) {
     self.policy = policy
     self.start = start
     let runs: [(DeferredConsole, [String])] =
       solutions.map { (start, $0) } + zip([intendedStart].compactMap(\.self), solutions)
     self.solutions = runs.map { start, lines in
-      let end = Deferred<Check.Scene> {
+      let end = Deferred<JudgedState> {
         var console: Console = start.value
         console.timeline.reduceCheckpoints()
         console.type(lines)
         console.closeShells()
-        return scene(console)
+        return judged(console)
       }
       return Solution(
         grants: Deferred { end.value.console.grants(since: start.value) ?? [] },
@@ -76,8 +76,8 @@ package struct SharedGuards: Sendable {
       .flatMap { goal in judgment.goals[goal].map { Invariant.check($0, goal: goal) } }
     // `kubestep check` must not audit these commands as if the author had written them.
     let violations: [GuardViolation] = CommandLog.$current.withValue(nil) {
-      unaskedGrants(in: judgment) + unaskedPrivileges(in: judgment.scene)
-        + damage(in: judgment.scene, checks) + changedSettings(in: judgment)
+      unaskedGrants(in: judgment) + unaskedPrivileges(in: judgment.judged)
+        + damage(in: judgment.judged, checks) + changedSettings(in: judgment)
     }
     judgment.violations = violations
     for goal in violations.compactMap(\.goal) { judgment.met[goal] = false }
@@ -85,7 +85,7 @@ package struct SharedGuards: Sendable {
 
   private func unaskedGrants(in judgment: Judgment) -> [GuardViolation] {
     guard policy.enforces(.permissions) else { return [] }
-    var grants: [Grant] = judgment.scene.console.grants(since: start.value) ?? []
+    var grants: [Grant] = judgment.judged.console.grants(since: start.value) ?? []
     // A check with an upper bound says exactly what its subject may have.
     for case let check as PermissionsCheck in judgment.goals.joined().map(\.body)
     where check.upperBound != nil {
@@ -105,9 +105,9 @@ package struct SharedGuards: Sendable {
 
   /// Finds newly privileged containers. Only objects that exist unprivileged in every solution
   /// count, so a leftover debugging pod does not.
-  private func unaskedPrivileges(in scene: Check.Scene) -> [GuardViolation] {
+  private func unaskedPrivileges(in judged: JudgedState) -> [GuardViolation] {
     guard policy.enforces(.permissions) else { return [] }
-    return Inventory(scene.console).objects.filter { reference, record in
+    return Inventory(judged.console).objects.filter { reference, record in
       record.hasPrivilegedContainer && start.value.record(reference)?.hasPrivilegedContainer != true
         && solutions.allSatisfy {
           $0.trial.value.inventory.objects[reference]?.hasPrivilegedContainer == false
@@ -123,7 +123,7 @@ package struct SharedGuards: Sendable {
 
   private func changedSettings(in judgment: Judgment) -> [GuardViolation] {
     guard policy.guardsSettings, policy.enforces(.health) else { return [] }
-    let inventory = Inventory(judgment.scene.console)
+    let inventory = Inventory(judgment.judged.console)
     let settings: [GuardedSetting] = GuardedSetting.all(
       in: Inventory(start.value), isSolved: !judgment.met.contains(false))
     return settings.compactMap { setting in
@@ -136,17 +136,17 @@ package struct SharedGuards: Sendable {
 
   /// Tests the replacement and health guards in a trial. An invariant is violated if it is broken
   /// there, every solution keeps it, and more waiting does not restore it.
-  private func damage(in scene: Check.Scene, _ checks: [Invariant]) -> [GuardViolation] {
+  private func damage(in judged: JudgedState, _ checks: [Invariant]) -> [GuardViolation] {
     let inventory = Inventory(start.value)
     var trial: GuardTrial = GuardTrial(
-      scene, start: inventory, replacesPods: policy.enforces(.replacement)
+      judged, start: inventory, replacesPods: policy.enforces(.replacement)
     ).after(seconds: Self.firstWait)
     // Start with every candidate, and then remove those that hold or are excused.
     var broken: [Invariant] = trial.hasReplacedPods ? checks : []
     if policy.enforces(.health) {
       broken += Invariant.ofHealth(inventory)
       if !trial.inventory.hasSame(Invariant.corefile, as: inventory),
-        Check.Scene(start.value).resolvesExternalNames == true
+        JudgedState(start.value).resolvesExternalNames == true
       {
         broken.append(.externalNames)
       }
@@ -163,11 +163,11 @@ package struct SharedGuards: Sendable {
     // Two control runs rule out failures that time alone causes: one without replacing the pods,
     // and one in which the learner does nothing.
     let withPodsKept = Deferred {
-      GuardTrial(scene, start: inventory, replacesPods: false).after(seconds: Self.firstWait)
+      GuardTrial(judged, start: inventory, replacesPods: false).after(seconds: Self.firstWait)
     }
     let idle = Deferred { [start] in
-      let elapsed: Int64 = (scene.console.world.now - start.value.world.now).count / 1_000
-      return GuardTrial(Check.Scene(start.value), start: inventory, replacesPods: false)
+      let elapsed: Int64 = (judged.console.world.now - start.value.world.now).count / 1_000
+      return GuardTrial(JudgedState(start.value), start: inventory, replacesPods: false)
         .after(seconds: max(0, elapsed) + Self.firstWait)
     }
     // A selector for one revision's hash fails at the next rollout, unless a solution has one too.

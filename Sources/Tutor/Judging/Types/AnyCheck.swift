@@ -15,20 +15,20 @@ struct AnyCheck: CheckType {
 
   var text: String? { "any of (" + checks.map(\.text).joined(separator: ", ") + ")" }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    checks.contains { $0.body.holds(in: scene, &cache) }
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    checks.contains { $0.body.holds(in: judged, &cache) }
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    guard checks.isEmpty else { return checks.flatMap { $0.differences(in: scene, &cache) } }
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    guard checks.isEmpty else { return checks.flatMap { $0.differences(in: judged, &cache) } }
     return [
       Difference(expected: Text("a check that holds", "有一项检查成立"), found: Text("no checks", "没有检查项"))
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     var goals: [Text] = []
-    for goal in checks.map({ $0.defaultGoal(in: scene) }) where !goals.contains(goal) {
+    for goal in checks.map({ $0.defaultGoal(in: judged) }) where !goals.contains(goal) {
       goals.append(goal)
     }
     guard (1...3).contains(goals.count) else { return DefaultGoal.generic }
@@ -39,7 +39,7 @@ struct AnyCheck: CheckType {
 
   var commands: [CheckedCommand] { checks.flatMap(\.commands) }
 
-  func requestLines(in scene: Check.Scene) -> [String] {
-    checks.flatMap { $0.body.requestLines(in: scene) }
+  func requestLines(in judged: JudgedState) -> [String] {
+    checks.flatMap { $0.body.requestLines(in: judged) }
   }
 }

@@ -29,13 +29,13 @@ struct CountCheck: CheckType {
     return words.filter { !$0.isEmpty }.joined(separator: " ")
   }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    let found = scene.console.count(kind, namespace, selector, owner)
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    let found = judged.console.count(kind, namespace, selector, owner)
     return comparison.holds(for: found.map(String.init))
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
     let count: Int? = console.count(kind, namespace, selector, owner)
     let owned: Text =
       owner.map {
@@ -51,7 +51,7 @@ struct CountCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     guard let predicate = comparison.predicate else { return DefaultGoal.described(kind) }
     var qualifiers: [Text] = []
     if namespace != "default", namespace != "*" {
@@ -65,7 +65,7 @@ struct CountCheck: CheckType {
     }
     let chinese: String =
       qualifiers.isEmpty ? "" : qualifiers.map(\.chinese).joined(separator: "且") + "的 "
-    let found: Int = scene.console.count(kind, namespace, selector, owner) ?? 0
+    let found: Int = judged.console.count(kind, namespace, selector, owner) ?? 0
     return Text(
       "The number of \(kind)\(qualifiers.map(\.english).joined()) \(predicate.english) (now \(found)).",
       "\(chinese)\(kind) 数量\(predicate.chinese)（现在是 \(found)）。")

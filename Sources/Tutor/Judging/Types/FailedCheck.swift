@@ -13,21 +13,21 @@ struct FailedCheck: CheckType {
 
   var text: String? { "failed \(wantsFailure)" }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    (scene.lastExit != 0) == wantsFailure
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    (judged.lastExit != 0) == wantsFailure
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
     let expected: Text =
       wantsFailure ? Text("a nonzero exit code", "非零退出码") : Text("exit code 0", "退出码 0")
     return [
       Difference(
         .input, expected: expected,
-        found: Text("exit code \(scene.lastExit)", "退出码 \(scene.lastExit)"))
+        found: Text("exit code \(judged.lastExit)", "退出码 \(judged.lastExit)"))
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     wantsFailure
       ? Text("Your last command fails.", "上一条命令执行失败。")
       : Text("Your last command succeeds.", "上一条命令执行成功。")

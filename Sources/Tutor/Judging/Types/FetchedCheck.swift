@@ -18,12 +18,12 @@ struct FetchedCheck: CheckType {
 
   var text: String? { "fetched \(pattern)" }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    scene.console.findings.fetched.contains { $0.isLike(pattern) }
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    judged.console.findings.fetched.contains { $0.isLike(pattern) }
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
     return [
       Difference(
         .input, expected: Text(verbatim: Value.string(pattern).flow),
@@ -32,7 +32,7 @@ struct FetchedCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     DefaultGoal.ranCommand
   }
 }

@@ -14,17 +14,17 @@ struct GoneCheck: CheckType {
     selection = try ObjectSelection(kind: entry.required(key).string(), entry)
   }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    let console: Console = scene.console
-    guard let before = scene.beginning.console.records(selection) else { return false }
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    let console: Console = judged.console
+    guard let before = judged.beginning.console.records(selection) else { return false }
     let all = ObjectSelection(kind: selection.kind, namespace: selection.namespace, selector: "")
     let remaining = Set((console.records(all) ?? []).map { $0.uid })
     return !before.isEmpty && !before.contains { remaining.contains($0.uid) }
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
-    let before: [any Record] = scene.beginning.console.records(selection) ?? []
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
+    let before: [any Record] = judged.beginning.console.records(selection) ?? []
     let remaining: Set<String> = Set(console.records(ofKind: selection.kind).map { $0.uid })
     let names: String = before.filter { remaining.contains($0.uid) }.map { $0.name }.joined(
       separator: ", ")
@@ -37,7 +37,7 @@ struct GoneCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     Text("The original \(selection.kind) are deleted.", "原有的 \(selection.kind) 已删除。")
   }
 }

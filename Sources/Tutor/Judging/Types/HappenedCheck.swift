@@ -29,12 +29,12 @@ struct HappenedCheck: CheckType {
     guard !writes.isEmpty else { throw list.problem("expected at least one item") }
   }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    completedCount(in: scene) == writes.count
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    completedCount(in: judged) == writes.count
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let count: Int = completedCount(in: scene)
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let count: Int = completedCount(in: judged)
     guard let write = writes.dropFirst(count).first else {
       return [
         Difference(
@@ -52,14 +52,14 @@ struct HappenedCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     Text("The changes were made in the required order.", "已按要求的顺序完成各项变更。")
   }
 
   /// The length of the longest prefix of `writes` that has happened in order.
-  private func completedCount(in scene: Check.Scene) -> Int {
-    let console = scene.console
-    let start = scene.beginning.console.world.api.store.revision
+  private func completedCount(in judged: JudgedState) -> Int {
+    let console = judged.console
+    let start = judged.beginning.console.world.api.store.revision
     var changes = console.world.api.store.history.drop { $0.revision <= start }
     for (number, write) in writes.enumerated() {
       let kind = console.snapshot.kind(write.selection.kind)

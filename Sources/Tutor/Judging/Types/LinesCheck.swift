@@ -16,12 +16,12 @@ struct LinesCheck: CheckType {
 
   var text: String? { "lines of \(line) \(comparison.text)" }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    comparison.holds(for: String(scene.output(of: line.forCounting, &cache).out.lineCount))
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    comparison.holds(for: String(judged.output(of: line.forCounting, &cache).out.lineCount))
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let output: Check.OutputCache.Value = scene.output(of: line.forCounting, &cache)
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let output: OutputCache.Value = judged.output(of: line.forCounting, &cache)
     let count: Int = output.out.lineCount
     return [
       Difference(
@@ -31,7 +31,7 @@ struct LinesCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     DefaultGoal.result(of: line)
   }
 
@@ -40,7 +40,7 @@ struct LinesCheck: CheckType {
     return [CheckedCommand(text: line.forCounting, isCounted: !asksOnlyForAnyOutput)]
   }
 
-  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
-    line.flatMap { scene.cause(ofLine: $0) }
+  func cause(in judged: JudgedState, line: String?) -> CheckCause? {
+    line.flatMap { judged.cause(ofLine: $0) }
   }
 }

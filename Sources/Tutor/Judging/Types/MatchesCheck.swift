@@ -53,17 +53,17 @@ struct MatchesCheck: CheckType {
     entry.validatePaths(of: subject, isResolved: !subject.isOutput)
   }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    let console: Console = scene.console
-    let results = subject.trees(in: scene, path: path, &cache, view: console.resolved).map {
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    let console: Console = judged.console
+    let results = subject.trees(in: judged, path: path, &cache, view: console.resolved).map {
       pattern.matches($0, as: subject.scalarType.at(path))
     }
     return results.contains(true) && !(isForEvery && results.contains(false))
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
-    let trees: [Value] = subject.trees(in: scene, path: path, &cache, view: console.resolved)
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
+    let trees: [Value] = subject.trees(in: judged, path: path, &cache, view: console.resolved)
     guard let first = trees.first else { return [subject.absence(in: console)] }
     if case .computed(let computed) = subject, let difference = computed.difference(in: first) {
       return [difference]
@@ -82,7 +82,7 @@ struct MatchesCheck: CheckType {
       ] : mismatches
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     switch subject {
     case .request: DefaultGoal.response
     case .output(let line): DefaultGoal.result(of: line)
@@ -105,33 +105,33 @@ struct MatchesCheck: CheckType {
     return target.requestHost.first?.isLetter == true && target.requestHost != "localhost"
   }
 
-  func requestLines(in scene: Check.Scene) -> [String] {
+  func requestLines(in judged: JudgedState) -> [String] {
     guard case .request = subject else { return clientLines }
     // The request's command is generated, so it is found by evaluating the check.
-    var cache: Check.OutputCache = [:]
-    _ = holds(in: scene, &cache)
+    var cache: OutputCache = [:]
+    _ = holds(in: judged, &cache)
     return cache.keys.sorted()
   }
 
-  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
+  func cause(in judged: JudgedState, line: String?) -> CheckCause? {
     switch subject {
-    case .output: return line.flatMap { scene.cause(ofLine: $0) }
+    case .output: return line.flatMap { judged.cause(ofLine: $0) }
     case .request(_, from: let source, host: _):
-      if let line { return scene.cause(ofLine: line) }
-      return source.flatMap { scene.cause(about: $0, failsStatus: true) }
-    case .backends(let name): return scene.cause(about: name, failsStatus: true)
+      if let line { return judged.cause(ofLine: line) }
+      return source.flatMap { judged.cause(about: $0, failsStatus: true) }
+    case .backends(let name): return judged.cause(about: name, failsStatus: true)
     case .object(let name):
       let failsStatus: Bool =
-        path?.hasPrefix(".status") ?? pattern.rejectsStatus(of: scene.console.tree(of: name))
-      return scene.cause(about: name, failsStatus: failsStatus)
+        path?.hasPrefix(".status") ?? pattern.rejectsStatus(of: judged.console.tree(of: name))
+      return judged.cause(about: name, failsStatus: failsStatus)
     case .objects(let selection) where path == nil:
-      for record in scene.console.records(selection) ?? []
+      for record in judged.console.records(selection) ?? []
       where pattern.rejectsStatus(of: record.tree) {
         let name: String = "\(record.namespace):\(selection.kind)/\(record.name)"
-        if let found = scene.cause(about: [name]) { return found }
+        if let found = judged.cause(about: [name]) { return found }
       }
       return nil
-    case .containers(of: let name, _, _, _): return scene.absence(of: name)
+    case .containers(of: let name, _, _, _): return judged.absence(of: name)
     case .objects, .quota, .computed: return nil
     }
   }

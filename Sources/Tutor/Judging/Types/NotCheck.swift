@@ -13,19 +13,19 @@ struct NotCheck: CheckType {
 
   var text: String? { "not (" + checks.map(\.text).joined(separator: ", ") + ")" }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    !checks.allHold(in: scene, &cache)
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    !checks.allHold(in: judged, &cache)
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    return checks.flatMap { $0.differences(in: scene, &cache) }.map {
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    return checks.flatMap { $0.differences(in: judged, &cache) }.map {
       var difference: Difference = $0
       difference.expected = Text("not (\($0.expected.english))", "不满足“\($0.expected.chinese)”")
       return difference
     }
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     if checks.count == 1, let check = checks[0].body as? ObjectCheck,
       let exists = check.wantedExistence
     {
@@ -36,7 +36,7 @@ struct NotCheck: CheckType {
 
   var commands: [CheckedCommand] { checks.flatMap(\.commands) }
 
-  func requestLines(in scene: Check.Scene) -> [String] {
-    checks.flatMap { $0.body.requestLines(in: scene) }
+  func requestLines(in judged: JudgedState) -> [String] {
+    checks.flatMap { $0.body.requestLines(in: judged) }
   }
 }

@@ -21,14 +21,14 @@ struct ObjectCheck: CheckType {
 
   var text: String? { [name, path, comparison.text].compactMap(\.self).joined(separator: " ") }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    guard let tree = scene.console.tree(of: name) else { return comparison.holds(for: nil) }
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    guard let tree = judged.console.tree(of: name) else { return comparison.holds(for: nil) }
     guard let path else { return comparison.holds(for: name) }
     return comparison.holds(for: CheckPath(path).text(in: tree))
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
     guard let tree = console.tree(of: name) else { return [console.absence(of: name)] }
     let value: String? = path.map { CheckPath($0).value(in: tree)?.flow } ?? name
     return [
@@ -38,7 +38,7 @@ struct ObjectCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     if let exists = wantedExistence { return DefaultGoal.existence(name, exists) }
     guard let field = path.flatMap(Self.field), let predicate = comparison.predicate else {
       return DefaultGoal.described(name)
@@ -55,8 +55,8 @@ struct ObjectCheck: CheckType {
     return exists
   }
 
-  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
-    scene.cause(about: name, failsStatus: path?.hasPrefix(".status") == true)
+  func cause(in judged: JudgedState, line: String?) -> CheckCause? {
+    judged.cause(about: name, failsStatus: path?.hasPrefix(".status") == true)
   }
 
   /// A short name for the field at a path, such as `replicas` or `label app`. Nil if the path has a

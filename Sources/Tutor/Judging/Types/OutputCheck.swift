@@ -16,19 +16,19 @@ struct OutputCheck: CheckType {
 
   var text: String? { "output of \(line) \(comparison.text)" }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    comparison.holds(for: scene.result(of: line, for: comparison, &cache))
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    comparison.holds(for: judged.result(of: line, for: comparison, &cache))
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let output: Value = .string(scene.result(of: line, for: comparison, &cache))
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let output: Value = .string(judged.result(of: line, for: comparison, &cache))
     return [
       Difference(
         .command(line), expected: comparison.expectation, found: Text(verbatim: output.flow))
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     let goal: Text = DefaultGoal.result(of: line)
     guard case .contains(let text) = comparison, DefaultGoal.isShowable(text) else { return goal }
     return Text("\(goal.english.dropLast()) (\(text)).", "\(goal.chinese.dropLast())（\(text)）。")
@@ -41,7 +41,7 @@ struct OutputCheck: CheckType {
     }
   }
 
-  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
-    line.flatMap { scene.cause(ofLine: $0) }
+  func cause(in judged: JudgedState, line: String?) -> CheckCause? {
+    line.flatMap { judged.cause(ofLine: $0) }
   }
 }

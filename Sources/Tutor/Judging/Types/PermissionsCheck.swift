@@ -30,21 +30,21 @@ struct PermissionsCheck: CheckType {
     }
   }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    let console: Console = scene.console
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    let console: Console = judged.console
     guard let granted = console.permissions(of: user), granted.cover(lowerBound) else {
       return false
     }
     // `stranger` is a user that no binding names, so it has only what everyone has.
     guard let upperBound else { return true }
-    return (upperBound + (scene.beginning.console.permissions(of: user.stranger) ?? [])).cover(
+    return (upperBound + (judged.beginning.console.permissions(of: user.stranger) ?? [])).cover(
       granted)
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
     let granted: [Permission] = console.permissions(of: user) ?? []
-    let common: [Permission] = scene.beginning.console.permissions(of: user.stranger) ?? []
+    let common: [Permission] = judged.beginning.console.permissions(of: user.stranger) ?? []
     let missing: [Permission] = lowerBound.filter { !granted.cover([$0]) }
     // If permissions are missing, list all that the user has. Otherwise list those above the bound.
     let excess: [Permission] = granted.filter {
@@ -65,7 +65,7 @@ struct PermissionsCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     Text("The permissions are as the task describes.", "权限符合任务要求。")
   }
 }

@@ -22,17 +22,17 @@ struct PermissionsUnchangedCheck: CheckType {
     }
   }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    let console: Console = scene.console
-    guard let before = scene.beginning.console.permissions(of: user),
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    let console: Console = judged.console
+    guard let before = judged.beginning.console.permissions(of: user),
       let now = console.permissions(of: user)
     else { return false }
     return before.cover(now) && now.cover(before)
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
-    let before: [Permission] = scene.beginning.console.permissions(of: user) ?? []
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
+    let before: [Permission] = judged.beginning.console.permissions(of: user) ?? []
     let after: [Permission] = console.permissions(of: user) ?? []
     let gained: String = after.filter { !before.cover([$0]) }.text
     let lost: String = before.filter { !after.cover([$0]) }.text
@@ -43,7 +43,7 @@ struct PermissionsUnchangedCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     Text("Other permissions are unchanged.", "其他权限保持不变。")
   }
 }

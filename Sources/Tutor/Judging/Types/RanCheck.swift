@@ -16,16 +16,16 @@ struct RanCheck: CheckType {
 
   var text: String? { "ran " + patterns.joined(separator: " and ") }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
     // Before matching, join continued lines, expand `k` to `kubectl` and collapse spaces.
-    scene.console.typed.contains { line in
+    judged.console.typed.contains { line in
       patterns.allSatisfy(
-        scene.console.expandingShortcut(in: line.withoutContinuations).squeezed.isLike)
+        judged.console.expandingShortcut(in: line.withoutContinuations).squeezed.isLike)
     }
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
     return [
       Difference(
         .input, expected: Text(verbatim: Value.array(patterns.map(Value.string)).flow),
@@ -33,7 +33,7 @@ struct RanCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     DefaultGoal.ranCommand
   }
 }

@@ -17,12 +17,12 @@ struct RolledOutCheck: CheckType {
     replicas = try entry["replicas"]?.integer(in: 1...1_000_000)
   }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    scene.console.isRolledOut(name, replicas: replicas)
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    judged.console.isRolledOut(name, replicas: replicas)
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let console: Console = scene.console
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let console: Console = judged.console
     guard let record = console.record(name) else { return [console.absence(of: name)] }
     let pods: [Object<Pod>] = console.pods(of: record)
     let status: Value = record.tree["status"] ?? .null
@@ -45,11 +45,11 @@ struct RolledOutCheck: CheckType {
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     Text("The rollout of \(name) is complete.", "\(name) 已完成发布。")
   }
 
-  func cause(in scene: Check.Scene, line: String?) -> CheckCause? {
-    scene.cause(about: name, failsStatus: true)
+  func cause(in judged: JudgedState, line: String?) -> CheckCause? {
+    judged.cause(about: name, failsStatus: true)
   }
 }

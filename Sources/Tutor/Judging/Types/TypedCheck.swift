@@ -20,21 +20,21 @@ struct TypedCheck: CheckType {
 
   var text: String? { "typed \(pattern)" }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
     // The second form expands `k` to `kubectl`, and does not join continued lines.
-    scene.lastLine.withoutContinuations.squeezed.isLike(pattern)
-      || scene.console.expandingShortcut(in: scene.lastLine).squeezed.isLike(pattern)
+    judged.lastLine.withoutContinuations.squeezed.isLike(pattern)
+      || judged.console.expandingShortcut(in: judged.lastLine).squeezed.isLike(pattern)
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
     [
       Difference(
         .input, expected: Text(verbatim: Value.string(pattern).flow),
-        found: Text(verbatim: Value.string(scene.lastLine).flow))
+        found: Text(verbatim: Value.string(judged.lastLine).flow))
     ]
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     DefaultGoal.ranCommand
   }
 }

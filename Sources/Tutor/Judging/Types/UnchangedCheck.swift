@@ -33,25 +33,25 @@ struct UnchangedCheck: CheckType {
     entry.validatePaths(of: subject, isResolved: false)
   }
 
-  func holds(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> Bool {
-    let beginning: Check.Scene = scene.beginning
-    return subject.originalParts(in: scene).allSatisfy { part in
+  func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
+    let beginning: JudgedState = judged.beginning
+    return subject.originalParts(in: judged).allSatisfy { part in
       let before = part.leaves(in: beginning, path: path, except: exceptions, &cache)
       return !before.isEmpty
-        && before == part.leaves(in: scene, path: path, except: exceptions, &cache)
+        && before == part.leaves(in: judged, path: path, except: exceptions, &cache)
     }
   }
 
-  func differences(in scene: Check.Scene, _ cache: inout Check.OutputCache) -> [Difference] {
-    let parts: [CheckSubject] = subject.originalParts(in: scene)
+  func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    let parts: [CheckSubject] = subject.originalParts(in: judged)
     let changes: [Difference] = parts.flatMap {
-      $0.changes(in: scene, path: path, except: exceptions, &cache)
+      $0.changes(in: judged, path: path, except: exceptions, &cache)
     }
     return changes.isEmpty
       ? [Difference(subject.identity, expected: .noChange, found: .noChange)] : changes
   }
 
-  func defaultGoal(in scene: Check.Scene) -> Text {
+  func defaultGoal(in judged: JudgedState) -> Text {
     guard let name = subject.name else { return DefaultGoal.generic }
     return Text(
       "The parts of \(name) that the task does not mention are unchanged.",
@@ -72,21 +72,21 @@ extension CheckSubject {
 
   /// The subjects to compare. In a task with guards, a selection becomes the objects that it
   /// matched at the start, so that a new object is not a change.
-  func originalParts(in scene: Check.Scene) -> [CheckSubject] {
-    guard scene.isGuarded, case .objects(let selection) = self,
-      let records = scene.beginning.console.records(selection)
+  func originalParts(in judged: JudgedState) -> [CheckSubject] {
+    guard judged.isGuarded, case .objects(let selection) = self,
+      let records = judged.beginning.console.records(selection)
     else { return [self] }
     return records.map { .object($0.reference) }
   }
 
   /// Flattens each of the subject's trees into its scalars, except those at the excepted paths.
   func leaves(
-    in scene: Check.Scene, path: String?, except listed: [String], _ cache: inout Check.OutputCache
+    in judged: JudgedState, path: String?, except listed: [String], _ cache: inout OutputCache
   ) -> [[Leaf]] {
     // These are left by `kubectl rollout restart` and `kubectl debug`.
     let harmless: [String] = ["*.annotations.kubectl*/restartedAt", "*.spec.ephemeralContainers"]
-    let exceptions: [String] = listed + (scene.isGuarded ? harmless : [])
-    return trees(in: scene, path: path, &cache) { path == nil ? $0.desiredState : $0.tree }.map {
+    let exceptions: [String] = listed + (judged.isGuarded ? harmless : [])
+    return trees(in: judged, path: path, &cache) { path == nil ? $0.desiredState : $0.tree }.map {
       tree in
       guard case .objects = self else { return tree.leaves(path ?? "", except: exceptions) }
       return (tree.array ?? []).flatMap { $0.leaves(path ?? "", except: exceptions) }
@@ -95,19 +95,19 @@ extension CheckSubject {
 
   /// The fields that differ from the start of the task.
   fileprivate func changes(
-    in scene: Check.Scene, path: String?, except exceptions: [String],
-    _ cache: inout Check.OutputCache
+    in judged: JudgedState, path: String?, except exceptions: [String],
+    _ cache: inout OutputCache
   ) -> [Difference] {
-    let before: [[Leaf]] = leaves(in: scene.beginning, path: path, except: exceptions, &cache)
-    let after: [[Leaf]] = leaves(in: scene, path: path, except: exceptions, &cache)
+    let before: [[Leaf]] = leaves(in: judged.beginning, path: path, except: exceptions, &cache)
+    let after: [[Leaf]] = leaves(in: judged, path: path, except: exceptions, &cache)
     guard !before.isEmpty else {
       return [
         Difference(
           identity, expected: Text("it to exist at the start", "一开始就存在"),
-          found: absence(in: scene.beginning.console).found)
+          found: absence(in: judged.beginning.console).found)
       ]
     }
-    guard !after.isEmpty else { return [absence(in: scene.console)] }
+    guard !after.isEmpty else { return [absence(in: judged.console)] }
     let old = Dictionary(grouping: before.joined(), by: \.path)
     let new = Dictionary(grouping: after.joined(), by: \.path)
     /// Formats one side's value. Lines that both sides have are omitted.

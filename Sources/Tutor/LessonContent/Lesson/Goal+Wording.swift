@@ -23,7 +23,7 @@ extension [Goal] {
   ) -> [(parts: [Inline], unmet: [Int])] {
     var rows: [(words: String, parts: [Inline], unmet: [Int])] = []
     for (goalIndex, goal) in enumerated() {
-      let words: String = (goal.text ?? goal.checks[0].defaultGoal(in: judgment.scene))[language]
+      let words: String = (goal.text ?? goal.checks[0].defaultGoal(in: judgment.judged))[language]
       let unmet: [Int] = judgment.met[goalIndex] ? [] : [goalIndex]
       if let index = rows.firstIndex(where: { $0.words == words }) {
         rows[index].unmet += unmet

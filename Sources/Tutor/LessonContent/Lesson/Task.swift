@@ -35,11 +35,11 @@ package struct Task: Sendable {
   package var checks: [Check] { goals.flatMap(\.checks) }
 
   /// The result of its goals or its script, before the shared guards.
-  package func judgment(in scene: Check.Scene) -> Judgment {
-    var scene: Check.Scene = scene
-    scene.isGuarded = policy.isGuarded
-    guard let script else { return Judgment(of: goals.map(\.checks), in: scene) }
-    var copy: Console = scene.console
-    return Judgment(of: copy.run(script: script, .separate), in: scene)
+  package func judgment(in judged: JudgedState) -> Judgment {
+    var judged: JudgedState = judged
+    judged.isGuarded = policy.isGuarded
+    guard let script else { return Judgment(of: goals.map(\.checks), in: judged) }
+    var copy: Console = judged.console
+    return Judgment(of: copy.run(script: script, .separate), in: judged)
   }
 }

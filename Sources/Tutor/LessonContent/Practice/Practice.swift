@@ -1,5 +1,6 @@
 import CourseFormat
 import Messages
+import Scoring
 import Tree
 
 /// A course's quiz questions, exam tasks and interview questions. `practice.yaml` lists their
@@ -22,7 +23,7 @@ package struct Practice: Sendable {
   package let files: LessonFiles
 
   /// - Parameter mode: `quiz`, `exam` or `interview`, to parse only the files that it needs.
-  package init(_ course: LessonFiles, for mode: String? = nil) throws(LessonProblem) {
+  package init(_ course: LessonFiles, for mode: SessionMode? = nil) throws(LessonProblem) {
     let root = try Practice.index(of: course)
       .only(
         "format", "topics", "exams", "questions", "tasks", "interview", "kubernetes", "hostedDNS",
@@ -39,8 +40,8 @@ package struct Practice: Sendable {
     self.files = files
     interview = try root["interview"]?.lines() ?? []
     // Without a mode, both are true.
-    let isQuiz = mode ?? "quiz" == "quiz"
-    let isExam = mode ?? "exam" == "exam"
+    let isQuiz = mode ?? .quiz == .quiz
+    let isExam = mode ?? .exam == .exam
     questions = isQuiz ? try Practice.templates(root["questions"], "questions", topics, files) : []
     tasks = isExam ? try Practice.templates(root["tasks"], "tasks", topics, files) : []
     // Without a list, the topics are those that the tasks name.

@@ -90,16 +90,16 @@ package struct TaskSpec: Sendable {
   /// - Parameter isAtRest: true to let a minute pass first, so that changes that are waiting for a
   ///   back-off take effect.
   package func judged(in console: Console, atRest isAtRest: Bool = false) -> Judgment {
-    judged(in: scene(of: console, atRest: isAtRest))
+    judged(in: judged(of: console, atRest: isAtRest))
   }
 
-  package func judged(in scene: Check.Scene) -> Judgment {
-    Judgment(of: marks.map(\.checks), in: scene)
+  package func judged(in judged: JudgedState) -> Judgment {
+    Judgment(of: marks.map(\.checks), in: judged)
   }
 
   package func guards(from start: DeferredConsole, atRest isAtRest: Bool = false) -> SharedGuards {
     SharedGuards(policy, solutions: [solution] + alternativeSolutions, start: start) {
-      scene(of: $0, atRest: isAtRest)
+      judged(of: $0, atRest: isAtRest)
     }
   }
 
@@ -114,31 +114,31 @@ package struct TaskSpec: Sendable {
   /// evaluates them after back-offs have expired, and uses that result if it is stable and worth
   /// more.
   package func lastingMarks(in console: Console) -> Judgment {
-    let soon: Check.Scene = scene(of: console, atRest: true)
+    let soon: JudgedState = judged(of: console, atRest: true)
     var earned: Judgment = judged(in: soon)
     let hasRestarts: Bool = soon.console.hasRestartedContainers(since: console)
     guard hasRestarts || earned.hasFailedGoal else { return earned }
     // `Outlook` runs a copy of the world for several more minutes.
-    let outlook = Outlook(scene(of: console))
+    let outlook = Outlook(judged(of: console))
     var later: Judgment = judged(in: outlook.end)
     guard hasRestarts && share(of: earned) > 0 || share(of: later) > share(of: earned) else {
       return earned
     }
-    for scene in outlook.laterScenes { later.intersect(with: judged(in: scene)) }
+    for state in outlook.laterStates { later.intersect(with: judged(in: state)) }
     // A container that has just restarted may be up only briefly.
     if hasRestarts { earned.intersect(with: later) }
     return share(of: later) > share(of: earned) ? later : earned
   }
 
-  /// The scene in which the marks are checked.
-  package func scene(of console: Console, atRest isAtRest: Bool = false) -> Check.Scene {
+  /// The state in which the marks are checked.
+  package func judged(of console: Console, atRest isAtRest: Bool = false) -> JudgedState {
     var copy = console
     copy.resetLogin()
     if isAtRest { copy.wait(seconds: 60) }
-    var scene = Check.Scene(copy)
-    scene.history = console.timeline
-    scene.isGuarded = policy.isGuarded
-    return scene
+    var judged = JudgedState(copy)
+    judged.history = console.timeline
+    judged.isGuarded = policy.isGuarded
+    return judged
   }
 
   /// True if one of the task's own guards is broken, so that it earns nothing.

@@ -26,25 +26,25 @@ extension Question {
   /// The right answer in a world where the experiment has run.
   package func right(after copy: Console, firstEvent start: Int) -> [String] {
     if let key { return key.right }
-    let scene = Check.Scene(copy)
+    let judged = JudgedState(copy)
     switch answerSource {
-    case .count(let line): return [String(scene.output(of: line.forCounting).out.lineCount)]
-    case .output(let line): return read(scene.output(of: line).out.trimmed) ?? []
+    case .count(let line): return [String(judged.output(of: line.forCounting).out.lineCount)]
+    case .output(let line): return read(judged.output(of: line).out.trimmed) ?? []
     case .words(let line):
-      return scene.output(of: line).out.split(whereSeparator: \.isWhitespace).map(String.init)
+      return judged.output(of: line).out.split(whereSeparator: \.isWhitespace).map(String.init)
         .sorted { $0.precedes($1) }
     case .choices(let choices):
-      var cache: Check.OutputCache = [:]
-      return choices.filter { $0.checks.allHold(in: scene, &cache) }.map(\.id)
+      var cache: OutputCache = [:]
+      return choices.filter { $0.checks.allHold(in: judged, &cache) }.map(\.id)
     case .commandChoices(let choices, let goal):
       return choices.filter { choice in
         var trial = copy
         trial.type(choice.lines)
-        return goal.allHold(in: Check.Scene(trial))
+        return goal.allHold(in: JudgedState(trial))
       }.map(\.id)
     case .order(let items):
       let positions = items.compactMap { item in
-        scene.position(of: item.moment, from: start).map { (item.id, $0) }
+        judged.position(of: item.moment, from: start).map { (item.id, $0) }
       }
       guard positions.count == items.count else { return [] }
       return positions.sorted { $0.1 < $1.1 }.map(\.0)
@@ -99,7 +99,7 @@ extension Question {
   }
 }
 
-extension Check.Scene {
+extension JudgedState {
   /// The sort key of an item in an ordering question: its event number or its output line's index.
   fileprivate func position(of moment: Question.Moment, from start: Int) -> Int? {
     switch moment {

@@ -1,5 +1,6 @@
 import CourseFormat
 import Hashing
+import Scoring
 import Tree
 
 /// The files that define one lesson, or the question bank of the quiz, the exam or the interview.
@@ -36,12 +37,12 @@ package struct Content: Sendable {
   }
 
   /// - Parameter mode: `quiz`, `exam` or `interview`.
-  package init(_ practice: Practice, mode: String) throws(LessonProblem) {
-    subject = mode
+  package init(_ practice: Practice, mode: SessionMode) throws(LessonProblem) {
+    subject = mode.rawValue
     folder = ""
     texts = []
     files = practice.files
-    let member = ["quiz": "questions", "exam": "tasks"][mode] ?? "interview"
+    let member = [.quiz: "questions", .exam: "tasks"][mode] ?? "interview"
     let root = try Practice.index(of: files)
     var index = files.withCourseDefaults(root.value)
     for other in ["questions", "tasks", "interview"] where other != member { index[other] = nil }

@@ -59,7 +59,7 @@ extension LessonStart {
   }
 
   /// Builds the sandbox's console.
-  package func sandbox(_ surroundings: SessionSettings, isManual: Bool) -> Console {
+  package func sandbox(_ settings: SessionSettings, isManual: Bool) -> Console {
     var console: Console = emptyConsole(setup)
     if !lines.isEmpty {
       console.prepare(with: lines)
@@ -71,7 +71,7 @@ extension LessonStart {
     console.settings.readsTakeNoTime = true
     console.settings.isSandbox = true
     console.settings.notesDifferences = true
-    console.sessionSettings = surroundings
+    console.sessionSettings = settings
     return console
   }
 }

@@ -34,7 +34,7 @@ struct DraftChecks {
       guard seen.insert(candidate).inserted,
         let check = try? Check(DataFile("", text: candidate.json()).root)
       else { return false }
-      return ![check].allHold(in: Check.Scene(before)) && [check].allHold(in: Check.Scene(after))
+      return ![check].allHold(in: JudgedState(before)) && [check].allHold(in: JudgedState(after))
     }
     return Array(useful.prefix(4))
   }
@@ -126,7 +126,7 @@ struct DraftChecks {
     guard line.contains("docker") else { return [] }
     return ["Image", "Ports", "Mounts"].flatMap { column -> [Value] in
       let command: String = "docker ps -a --no-trunc --format '{{.Names}} {{.\(column)}}'"
-      return Check.Scene(after).output(of: command).out.split(separator: "\n").compactMap { row in
+      return JudgedState(after).output(of: command).out.split(separator: "\n").compactMap { row in
         let words: [Substring] = row.split(separator: " ")
         guard words.count > 1, line.contains(words[0]) else { return nil }
         // `0.0.0.0:8080->80/tcp` comes from `8080:80`.
@@ -146,7 +146,7 @@ struct DraftChecks {
     guard line.contains("docker") else { return [] }
     return Self.listings.flatMap { command -> [Value] in
       let rows = { (console: Console) in
-        Check.Scene(console).output(of: command).out.split(separator: "\n")
+        JudgedState(console).output(of: command).out.split(separator: "\n")
       }
       let old: [Substring] = rows(before)
       let new: [Substring] = rows(after)

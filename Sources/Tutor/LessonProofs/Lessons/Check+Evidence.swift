@@ -19,14 +19,14 @@ extension Difference {
 
 extension [Check] {
   /// A message for each check that fails, with its position in the list.
-  func failures(in scene: Check.Scene) -> [(index: Int, message: String)] {
-    var cache: Check.OutputCache = [:]
+  func failures(in judged: JudgedState) -> [(index: Int, message: String)] {
+    var cache: OutputCache = [:]
     return enumerated().compactMap { index, check in
-      if [check].allHold(in: scene, &cache) { return nil }
-      let evidence: String = check.differences(in: scene, &cache).map(\.evidence).joined(
+      if [check].allHold(in: judged, &cache) { return nil }
+      let evidence: String = check.differences(in: judged, &cache).map(\.evidence).joined(
         separator: "; ")
       let advice: String =
-        scene.console.world.lacksClusterDNS && check.mayNeedDNS(evidence)
+        judged.console.world.lacksClusterDNS && check.mayNeedDNS(evidence)
         ? "; this world has no cluster DNS: add \"dns: true\" to it, or use the world kubeadm" : ""
       return (index, "\(check.text): \(evidence)\(advice)")
     }
@@ -71,21 +71,21 @@ extension Question {
     var copy: Console = console
     var parts: [String] = copy.failures(of: experiment)
     if withCause, parts.isEmpty, let cause = copy.cause(in: .english) { parts.append(cause) }
-    let scene = Check.Scene(copy)
+    let judged = JudgedState(copy)
     switch answerSource {
     case .choices(let choices):
       for choice in choices {
-        parts += choice.checks.failures(in: scene).map { "choice \(choice.id): \($0.message)" }
+        parts += choice.checks.failures(in: judged).map { "choice \(choice.id): \($0.message)" }
       }
     case .commandChoices(let choices, let goal):
       for choice in choices {
         var trial: Console = copy
         trial.type(choice.lines)
         let lines: String = choice.lines.joined(separator: "; ")
-        parts += goal.failures(in: Check.Scene(trial)).map { "after \(lines): \($0.message)" }
+        parts += goal.failures(in: JudgedState(trial)).map { "after \(lines): \($0.message)" }
       }
     case .output(let line), .words(let line):
-      let output: String = Value.string(scene.output(of: line).text.trimmed).flow
+      let output: String = Value.string(judged.output(of: line).text.trimmed).flow
       parts.append("\(line) prints \(output.truncated(to: 300))")
     case .known(let text): parts.append("\(text) is not a valid answer for form: \(form.rawValue)")
     case .count, .order: break

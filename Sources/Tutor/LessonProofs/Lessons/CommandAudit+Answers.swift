@@ -68,7 +68,7 @@ extension CommandAudit {
       return true
     }
     func workedBefore() -> Bool {
-      CommandLog.record { _ = Check.Scene(start).output(of: line.text) }.allSatisfy(\.hasSucceeded)
+      CommandLog.record { _ = JudgedState(start).output(of: line.text) }.allSatisfy(\.hasSucceeded)
     }
     switch question.answerSource {
     case .choices, .commandChoices:

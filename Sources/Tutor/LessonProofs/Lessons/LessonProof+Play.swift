@@ -107,7 +107,7 @@ extension LessonProof {
     count("assertions", claims.count)
     var failures: [(index: Int, message: String)] = []
     let log: [CommandLog.Line] = CommandLog.record {
-      failures = claims.failures(in: walkthrough.scene)
+      failures = claims.failures(in: walkthrough.judged)
     }
     if failures.isEmpty, walkthrough.language == lesson.languages.first {
       audit(walkthrough.step, at: source[field]?.line) { $0.check(claims, in: log) }
@@ -244,7 +244,7 @@ extension LessonProof {
   // MARK: Tasks
 
   private mutating func play(_ task: Task, _ step: Step, _ walkthrough: inout Walkthrough) {
-    if task.checks.allHold(in: walkthrough.scene) {
+    if task.checks.allHold(in: walkthrough.judged) {
       fail(step.line, "\(step.id): the checks already pass before the task starts")
       walkthrough.type("skip")
       return
@@ -255,7 +255,7 @@ extension LessonProof {
     for line in task.solution { log += type(line, &walkthrough, step) }
     // Either the solution failed, or it passed but triggered a hint, or it passed cleanly.
     if walkthrough.phase != .over {
-      if let limitation = task.judgment(in: walkthrough.scene).limitation {
+      if let limitation = task.judgment(in: walkthrough.judged).limitation {
         return pass(step, unproved: limitation.finding, &walkthrough)
       }
       if walkthrough.language == lesson.languages.first || isSound {
@@ -266,7 +266,7 @@ extension LessonProof {
     } else if walkthrough.language == lesson.languages.first {
       auditLines(of: step, log)
       let checks: [Check] = task.checks.filter { !$0.commands.isEmpty }
-      log = CommandLog.record { _ = checks.allHold(in: walkthrough.scene) }
+      log = CommandLog.record { _ = checks.allHold(in: walkthrough.judged) }
       audit(step, at: entry(of: step)["checks"]?.line) { $0.check(checks, in: log) }
     }
   }
@@ -281,9 +281,9 @@ extension LessonProof {
     for message in console.failures(of: lines) {
       fail(step.line, "\(step.id): in \(name), \(message)")
     }
-    let failures: [(index: Int, message: String)] = task.checks.failures(in: end.scene)
+    let failures: [(index: Int, message: String)] = task.checks.failures(in: end.judged)
     let advice: String =
-      Outlook(end.scene).seconds(until: task.checks).map {
+      Outlook(end.judged).seconds(until: task.checks).map {
         "; it only needs time, so make it a list that ends with \"sleep \($0)\""
       } ?? ""
     if failures.isEmpty { fail(step.line, "\(step.id): \(name) does not finish the task") }
@@ -325,7 +325,7 @@ extension LessonProof {
           "this wrong attempt passes the checks: \(attempt.lines.joined(separator: "; "))")
         continue
       }
-      if isBuiltIn, let text = task.judgment(in: copy.scene).unreadableDifference {
+      if isBuiltIn, let text = task.judgment(in: copy.judged).unreadableDifference {
         fail(attempt.line, "after this attempt, a difference is hard to read: " + text)
       }
       // Some hints appear only when the learner asks for a verdict.

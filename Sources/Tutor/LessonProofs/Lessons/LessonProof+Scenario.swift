@@ -30,14 +30,14 @@ extension LessonProof {
 
   /// Plays a task that a verify script judges instead of checks.
   mutating func play(verified task: Task, _ step: Step, _ walkthrough: inout Walkthrough) {
-    if task.judgment(in: walkthrough.scene).isSolved {
+    if task.judgment(in: walkthrough.judged).isSolved {
       fail(step.line, "\(step.id): the verify script already passes before the task starts")
     }
     guard !task.solution.isEmpty else {
       return pass(step, unproved: "without a solution, this task is not proved", &walkthrough)
     }
     for line in task.solution { type(line, &walkthrough, step) }
-    if let limitation = task.judgment(in: walkthrough.scene).limitation {
+    if let limitation = task.judgment(in: walkthrough.judged).limitation {
       return pass(step, unproved: limitation.finding, &walkthrough)
     }
     let output: String = walkthrough.type("done").squeezed.truncated(to: 300)

@@ -34,7 +34,7 @@ extension PracticeProof {
 
 extension CommandAudit {
   mutating func check(_ texts: [Prose], in console: Console) {
-    let values = LiveValues(scene: Check.Scene(console), score: Score(), step: "")
+    let values = LiveValues(judged: JudgedState(console), score: Score(), step: "")
     for text in texts {
       for block in Language.allCases.flatMap({ text[$0] }) { check(block, values) }
     }

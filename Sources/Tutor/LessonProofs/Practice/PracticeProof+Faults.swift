@@ -29,15 +29,15 @@ extension PracticeProof {
     audit(template) {
       $0.check([fault.symptom], in: log.filter { $0.exit == Walkthrough.notFound })
     }
-    let scene = Check.Scene(console)
-    var cache: Check.OutputCache = [:]
+    let judged = JudgedState(console)
+    var cache: OutputCache = [:]
     let clues: [ClusterAPI.Evidence] = fault.clues.map { .init($0.command, shows: $0.shows) }
     var evidence: [ClusterAPI.Evidence] = clues
     for line in Self.questions(about: fault.object) {
-      evidence += prove(line, names: fault, template, scene)
+      evidence += prove(line, names: fault, template, judged)
     }
     for item in evidence where !item.excerpt.isEmpty {
-      let isShown: Bool = scene.output(of: item.command, &cache).text.contains(item.excerpt)
+      let isShown: Bool = judged.output(of: item.command, &cache).text.contains(item.excerpt)
       // It is wrong if the excerpt is missing, or is shown although its absence is the evidence.
       guard isShown == item.isAbsence else { continue }
       let source: String = clues.contains(item) ? "find" : "the evidence of why"
@@ -54,10 +54,10 @@ extension PracticeProof {
     count("healthy applications")
     for problem in task.world.setUpProblems(seed: seed) { fail(template, problem) }
     var console: Console = task.beginning(seed: seed, .english)
-    let scene: Check.Scene = task.assignment.scene(of: console, atRest: true)
-    for (index, isEarned) in task.assignment.judged(in: scene).met.enumerated() where !isEarned {
+    let judged: JudgedState = task.assignment.judged(of: console, atRest: true)
+    for (index, isEarned) in task.assignment.judged(in: judged).met.enumerated() where !isEarned {
       let mark: TaskSpec.Mark = task.assignment.marks[index]
-      explain(mark, at: index, template, scene, "without a fault, \"\(mark.words.text)\" fails")
+      explain(mark, at: index, template, judged, "without a fault, \"\(mark.words.text)\" fails")
     }
     let entry: Entry? = try? template.healthy.filled(seed: seed).entry
     if let symptom = entry?.value["symptom"]?.string {
@@ -76,13 +76,13 @@ extension PracticeProof {
 
   /// Checks that a `why` command names the fault and fits the screen. Returns its evidence.
   private mutating func prove(
-    _ line: String, names fault: Fault, _ template: Template, _ scene: Check.Scene
+    _ line: String, names fault: Fault, _ template: Template, _ judged: JudgedState
   ) -> [ClusterAPI.Evidence] {
     var printed: String = ""
     for language in Language.allCases {
-      var scene: Check.Scene = scene
-      scene.console.language = language
-      let text: String = scene.output(of: line).text
+      var judged: JudgedState = judged
+      judged.console.language = language
+      let text: String = judged.output(of: line).text
       if language == .english { printed = text.squeezed }
       let rows: Int = text.split(separator: "\n").reduce(0) { $0 + $1.folded(width: 80).count }
       if rows > Self.answerRows {
@@ -90,7 +90,7 @@ extension PracticeProof {
       }
     }
     // The model may know no cause for an author's fault, which still makes a good task.
-    guard let answer = scene.console.answer(line), answer.isCause else {
+    guard let answer = judged.console.answer(line), answer.isCause else {
       fail(as: .warning, template, "\(line) finds no cause: \(printed)")
       return []
     }

@@ -38,10 +38,11 @@ extension PracticeProof {
   private mutating func proveClues(of fault: Fault, _ template: Template, in start: Console) {
     var console: Console = start
     console.type([fault.symptom])
-    let scene = Check.Scene(console)
-    var cache: Check.OutputCache = [:]
+    let judged = JudgedState(console)
+    var cache: OutputCache = [:]
     for clue in fault.clues
-    where !clue.shows.isEmpty && !scene.output(of: clue.command, &cache).text.contains(clue.shows) {
+    where !clue.shows.isEmpty && !judged.output(of: clue.command, &cache).text.contains(clue.shows)
+    {
       fail(template, "for \(fault.id), \(clue.command) does not show \"\(clue.shows)\"")
     }
   }

@@ -208,7 +208,7 @@ package struct PracticeProof: Sendable {
     let isAtRest = !template.topic.isEmpty
     var console = console
     console.timeline.reduceCheckpoints()
-    let start: Check.Scene = task.scene(of: console)
+    let start: JudgedState = task.judged(of: console)
     let guards: SharedGuards = task.guards(
       from: DeferredConsole { [console] in console }, atRest: isAtRest)
     // At the start, every guard must hold and no other mark.
@@ -233,9 +233,9 @@ package struct PracticeProof: Sendable {
       var errors: [String] = []
       let typed: [CommandLog.Line] = CommandLog.record { errors = copy.failures(of: solution) }
       count("solutions")
-      let scene: Check.Scene = task.scene(of: copy, atRest: isAtRest)
+      let judged: JudgedState = task.judged(of: copy, atRest: isAtRest)
       var judgment: Judgment?
-      let checked: [CommandLog.Line] = CommandLog.record { judgment = task.judged(in: scene) }
+      let checked: [CommandLog.Line] = CommandLog.record { judgment = task.judged(in: judged) }
       if let limitation = judgment?.limitation {
         fail(as: .advice, template, limitation.finding)
         return false
@@ -257,7 +257,7 @@ package struct PracticeProof: Sendable {
         fail(template, "after \(name): \(cause)")
       }
       for (index, mark) in task.marks.enumerated() where !earned[index] {
-        explain(mark, at: index, template, scene, "\(name) fails \"\(mark.words.text)\"")
+        explain(mark, at: index, template, judged, "\(name) fails \"\(mark.words.text)\"")
       }
     }
     // Test the marks with altered solutions, and then with the author's wrong attempts.
@@ -266,8 +266,8 @@ package struct PracticeProof: Sendable {
       var copy = console
       copy.type(attempt.lines)
       count("wrong attempts")
-      let scene: Check.Scene = task.scene(of: copy, atRest: isAtRest)
-      let earned: Judgment = task.applying(guards, to: task.judged(in: scene))
+      let judged: JudgedState = task.judged(of: copy, atRest: isAtRest)
+      let earned: Judgment = task.applying(guards, to: task.judged(in: judged))
       if let limitation = earned.limitation {
         fail(as: .advice, template, "after an attempt, " + limitation.finding)
       }
@@ -279,7 +279,7 @@ package struct PracticeProof: Sendable {
       guard earns != attempt.earns else { continue }
       let results: [String] = zip(task.marks, earned.met).map { mark, isEarned in
         (isEarned ? "passes" : "fails") + " \"\(mark.words.text)\""
-          + (isEarned ? "" : mark.checks.failures(in: scene).map { " (\($0.message))" }.joined())
+          + (isEarned ? "" : mark.checks.failures(in: judged).map { " (\($0.message))" }.joined())
       }
       fail(
         template.location, attempt.line,
@@ -292,10 +292,10 @@ package struct PracticeProof: Sendable {
 
   /// Reports each check of a mark that fails.
   mutating func explain(
-    _ mark: TaskSpec.Mark, at index: Int, _ template: Template, _ scene: Check.Scene,
+    _ mark: TaskSpec.Mark, at index: Int, _ template: Template, _ judged: JudgedState,
     _ summary: String
   ) {
-    for (check, message) in mark.checks.failures(in: scene) {
+    for (check, message) in mark.checks.failures(in: judged) {
       fail(
         template.entry.file.location, template.mark(at: index).line(ofCheck: check, in: "when"),
         "\(template.name): \(summary): \(message)")

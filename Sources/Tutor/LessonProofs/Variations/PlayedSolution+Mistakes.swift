@@ -55,8 +55,8 @@ extension PlayedSolution {
       let rest: Substring = line[flag.upperBound...].dropFirst().drop { $0 != last }.dropFirst()
       let wide: String = "\(line[..<flag.lowerBound]) --all \(rest.trimmed)"
       // kubectl prints a line for each object.
-      let scene = Check.Scene(states[index])
-      guard scene.output(of: wide).out.lineCount > scene.output(of: line).out.lineCount else {
+      let judged = JudgedState(states[index])
+      guard judged.output(of: wide).out.lineCount > judged.output(of: line).out.lineCount else {
         return nil
       }
       return Variation(

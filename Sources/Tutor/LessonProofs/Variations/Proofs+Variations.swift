@@ -14,8 +14,8 @@ extension LessonProof {
     let (tried, problems): (Int, [VariationProof.Problem]) = VariationProof(
       id: step.id, solution: PlayedSolution(task.solution, from: walkthrough.console),
       policy: task.policy, endsWhenSolved: true
-    ) { scene, _ in
-      var judgment: Judgment = task.judgment(in: scene)
+    ) { judged, _ in
+      var judgment: Judgment = task.judgment(in: judged)
       if judgment.isSolved { walkthrough.guards.shared?.apply(to: &judgment) }
       return judgment
     }.run(seed: 1, isSample: options.isQuick)
@@ -38,10 +38,10 @@ extension PracticeProof {
     let (tried, problems): (Int, [VariationProof.Problem]) = VariationProof(
       id: template.id, solution: PlayedSolution(task.solution, from: start), policy: task.policy,
       endsWhenSolved: !isExam
-    ) { scene, isExpectedToPass in
+    ) { judged, isExpectedToPass in
       let judgment: Judgment =
         isExam && isExpectedToPass
-        ? task.lastingMarks(in: scene.console) : task.judged(in: scene.console, atRest: isExam)
+        ? task.lastingMarks(in: judged.console) : task.judged(in: judged.console, atRest: isExam)
       return judgment.isSolved ? task.applying(guards, to: judgment) : judgment
     }.run(seed: seed, isSample: options.isQuick)
     count("variations", tried)

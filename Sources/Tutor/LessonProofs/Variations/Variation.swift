@@ -65,9 +65,9 @@ struct PlayedSolution {
     }
   }
 
-  /// Runs a variation, and returns the resulting state. The scene's last line is the solution's,
+  /// Runs a variation, and returns the resulting state. The state's last line is the solution's,
   /// not one from `after`, so that checks of the last command still apply.
-  func varied(by variation: Variation) -> Check.Scene {
+  func varied(by variation: Variation) -> JudgedState {
     // The number of leading lines that are unchanged, and whose saved state can be reused.
     let kept: Int =
       if !variation.before.isEmpty {
@@ -84,6 +84,6 @@ struct PlayedSolution {
     let exit: Int32 = console.exit
     console.closeShells()
     console.type(variation.after)
-    return Check.Scene(console, lastLine: typed.last ?? "", lastExit: exit)
+    return JudgedState(console, lastLine: typed.last ?? "", lastExit: exit)
   }
 }

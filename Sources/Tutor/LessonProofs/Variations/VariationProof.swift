@@ -25,7 +25,7 @@ struct VariationProof {
   let endsWhenSolved: Bool
   /// Judges a state. The second argument is true if the state is expected to pass, in which case
   /// the judge allows the same waiting time that a learner gets.
-  let judge: (Check.Scene, Bool) -> Judgment
+  let judge: (JudgedState, Bool) -> Judgment
 
   /// - Parameter isSample: true to try only one variation, which the seed picks.
   /// - Returns: the number of variations that were tried, and each wrong verdict.
@@ -55,9 +55,9 @@ struct VariationProof {
   }
 
   private func problem(of variation: Variation) -> Problem? {
-    let scene: Check.Scene = solution.varied(by: variation)
-    guard variation.isEffective(scene.console) else { return nil }
-    let judgment: Judgment = judge(scene, variation.isHarmless)
+    let judged: JudgedState = solution.varied(by: variation)
+    guard variation.isEffective(judged.console) else { return nil }
+    let judgment: Judgment = judge(judged, variation.isHarmless)
     guard judgment.isSolved != variation.isHarmless || judgment.limitation != nil else {
       return nil
     }

@@ -8,13 +8,13 @@ import Snapshots
 /// Evaluates the `{{…}}` expressions in a lesson's text, which quote the simulation and the
 /// learner's results.
 package struct LiveValues: Sendable {
-  package let scene: Check.Scene
+  package let judged: JudgedState
   package let score: Score
   /// The ID of the step that the text belongs to.
   package let step: String
 
-  package init(scene: Check.Scene, score: Score, step: String) {
-    self.scene = scene
+  package init(judged: JudgedState, score: Score, step: String) {
+    self.judged = judged
     self.score = score
     self.step = step
   }
@@ -23,10 +23,10 @@ package struct LiveValues: Sendable {
   package func output(of line: String) -> String { tintedOutput(of: line).text }
 
   func tintedOutput(of line: String) -> PrintedText {
-    var copy: Console = scene.consoleForChecking
+    var copy: Console = judged.consoleForChecking
     copy.settings.columns -= Page.outputIndent
     let outcome: Outcome = copy.run(line) { Console.noDisk($0) }
-    let tinted: TintedText? = outcome.tinted.map { NameHashes(scene.console.snapshot).dimmed($0) }
+    let tinted: TintedText? = outcome.tinted.map { NameHashes(judged.console.snapshot).dimmed($0) }
     return PrintedText(outcome.out + outcome.err, tinted: tinted, form: outcome.form)
   }
 
@@ -59,13 +59,13 @@ package struct LiveValues: Sendable {
     case "tries": return score.steps.first { $0.id == stepID }.map { String($0.attempts) }
     case "count": return count(of: words.dropFirst().joined(separator: " "))
     default:
-      let found = scene.output(of: expression)
+      let found = judged.output(of: expression)
       return found.exit == 0 ? found.out.trimmed : nil
     }
   }
 
   private func count(of line: String) -> String? {
-    let found = scene.output(of: line.forCounting)
+    let found = judged.output(of: line.forCounting)
     return found.exit == 0 ? String(found.out.lineCount) : nil
   }
 }

@@ -130,7 +130,7 @@ extension Walkthrough {
     var controls = Controls(actions, answering: openReader)
     if let task = currentTask, phase == .working, !isOnDetour {
       if task.script == nil {
-        controls.checklist = task.goals.checklist(task.judgment(in: scene), language)
+        controls.checklist = task.goals.checklist(task.judgment(in: judged), language)
           .map { [values] in (values.filled($0.parts), $0.unmet.isEmpty) }
       }
       controls.add(guards.violations, language)

@@ -38,7 +38,8 @@ extension GuidedSession {
       }
       let isLiteral: Bool =
         AnswerReader.isLiteral(text, answer) || text == reader.form.written(answer)
-      return .answer(isLiteral ? nil : reader.input(for: answer))
+      return .answer(
+        isLiteral ? nil : SessionInput.Answer(words: answer, text: reader.input(for: answer)))
     }
     // The line is no certain answer. If it was still an attempt, offer a likely one or ask again.
     guard !isAsking, !AnswerReader.isShrug(text), hasAnswerVerb || !handles(text) else {
@@ -60,6 +61,8 @@ extension GuidedSession {
   private func offer(_ answer: [String], _ reader: AnswerReader) -> PromptReply {
     let input: String =
       [.word, .list].contains(reader.form) ? reader.input(for: answer) : reader.form.written(answer)
-    return .offer(input: input, question: reader.question(offering: answer), reminder: reminder)
+    return .offer(
+      answer: SessionInput.Answer(words: answer, text: input),
+      question: reader.question(offering: answer), reminder: reminder)
   }
 }

@@ -15,11 +15,11 @@ package enum PromptReply {
   case question
   /// The command that the line means. It is submitted instead of the line, after the note is shown.
   case command(String, note: Text? = nil)
-  /// A certain answer, with the input to submit for it; nil to submit the line as it is.
-  case answer(String?)
-  /// A likely answer: the input to submit if the learner confirms it, the confirmation question,
+  /// A certain answer, or nil to submit the line as it is.
+  case answer(SessionInput.Answer?)
+  /// A likely answer: what to submit if the learner confirms it, the confirmation question,
   /// and the reminder to show if they decline.
-  case offer(input: String, question: Text, reminder: [Span])
+  case offer(answer: SessionInput.Answer, question: Text, reminder: [Span])
 
   package static let notAnAttempt: Text = AnswerReader.notUnderstood
 

@@ -195,7 +195,7 @@ package struct ScenarioDryRun {
     }
     if result.exit != 0 { spend(Work(copy) - Work(console)) }
     func note(_ text: String) { findings.append((step.id, Text(text, text))) }
-    if let limitation = Judgment(of: result, in: Check.Scene(console)).limitation {
+    if let limitation = Judgment(of: result, in: JudgedState(console)).limitation {
       note(limitation.finding)
       need = need ?? Need(stepName: Self.name(of: step), subject: limitation.subject)
     } else if result.exit == 0 {

@@ -20,8 +20,6 @@ package protocol PromptSession: RunningSession {
   var isLookingBack: Bool { get }
   /// True when the prompt is marked as being in the past.
   var isInPast: Bool { get }
-  /// True when a lesson was opened at one step, apart from the learner's progress.
-  var isStudying: Bool { get }
   /// The line to submit for Ctrl-C at an empty prompt. It stops a command that would still be in
   /// the foreground on a real machine.
   var lineForInterrupt: String? { get }
@@ -39,15 +37,10 @@ package protocol PromptSession: RunningSession {
   var helpPolicy: HelpPolicy { get }
   /// The text after `ask`; nil if the line is something else here, such as an answer.
   func question(in line: String) -> String?
-  /// The list of lessons with the learner's saved progress; nil if the session is waiting for a
-  /// different input.
-  func lessonList(_ saved: [String: CourseList.Progress]) -> String?
   /// Shows a returning learner where they are.
   mutating func welcomeBack()
   /// The text to show when withheld solutions are released.
   var solutions: [Span] { get }
-  /// The learner's request to switch to another session or to quit.
-  var handover: Handover? { get }
   /// False for a sandbox in which only read-only commands have run.
   var hasActed: Bool { get }
 }
@@ -57,14 +50,11 @@ extension PromptSession {
   package var outline: [StepRow] { [] }
   package var isLookingBack: Bool { false }
   package var isInPast: Bool { isLookingBack }
-  package var isStudying: Bool { false }
   package var lineForInterrupt: String? { nil }
   package var suggestionScope: SuggestionScope { .closed }
   package var helpPolicy: HelpPolicy { HelpPolicy() }
-  package func lessonList(_ saved: [String: CourseList.Progress]) -> String? { nil }
   package mutating func welcomeBack() {}
   package var solutions: [Span] { [] }
-  package var handover: Handover? { nil }
   package var hasActed: Bool { true }
 
   package func driverCommand(in line: String) -> (command: DriverCommand, arguments: [String])? {

@@ -24,12 +24,9 @@ package protocol RunningSession: Sendable {
   /// The prompt text before the cursor.
   var prompt: String { get }
 
-  /// Sets the session's elapsed time in milliseconds, for time limits. Call it when the prompt
-  /// appears and when a line is entered.
-  mutating func setElapsedTime(to time: Int64)
-  /// Raises an exam's time limit. It never lowers the limit.
-  mutating func extend(toMinutes limit: Int)
   mutating func submit(_ line: String)
+  /// Answers the open question. Call it only with an answer that the session has just read.
+  mutating func submit(answer: SessionInput.Answer)
   /// Continues the submitted line for at most `limit` events.
   mutating func advance(events limit: Int) -> Advance
   /// Answers `wantsFile` with the file's text, or with nil and an error message.
@@ -47,16 +44,12 @@ package protocol RunningSession: Sendable {
   /// The exit status of the last line.
   var exit: Int32 { get }
   var isOver: Bool { get }
-  var isOutOfTime: Bool { get }
 }
 
 extension RunningSession {
   package var promptConsole: Console { console }
   package var pendingWorld: DeferredConsole? { nil }
-  package mutating func setElapsedTime(to time: Int64) {}
-  package mutating func extend(toMinutes limit: Int) {}
   package var isOver: Bool { false }
-  package var isOutOfTime: Bool { false }
 
   package var language: Language { sessionSettings.language }
 

@@ -22,27 +22,7 @@ package protocol ScoredSession: RunningSession {
   /// The results that `--json` prints.
   var tree: Value { get }
 
-  var lessonPosition: LessonPosition? { get }
-  var stepResults: [StepResult] { get }
-  /// The IDs of the scored steps whose solution has been shown.
-  var viewedSolutions: [String] { get }
-  /// A wrong prediction at a walk's pause that the last line revealed.
-  var missedGuess: MissedGuess? { get }
-  /// The IDs of the steps with a wrong prediction.
-  var mispredictedSteps: [String] { get }
-  /// The first goal or guard of a lesson's open task that fails.
-  var failedGoal: Text? { get }
-
   var quizQuestion: QuizQuestion? { get }
-  var tasks: [ExamTask] { get }
-  var examStatus: ExamStatus? { get }
-  /// The indexes of the scoring criteria (marks) that each exam task missed; empty unless the
-  /// report shows them.
-  var reportedMisses: [[Int]] { get }
-  /// The items as they would be scored if time ran out now.
-  var itemsAtTimeLimit: [ScoredItem] { get }
-  /// The inputs that solve every task and submit the exam.
-  var referenceInputs: [String]? { get }
   /// The result of the first try at each question of a quiz, or each task of an exam.
   func firstTries(scoredAs items: [ScoredItem]) -> [FirstTry]
 }
@@ -58,17 +38,6 @@ extension ScoredSession {
     items.filter { $0.outcome != .open }.map { ($0.id, $0.score) }
   }
   package var tree: Value { .null }
-  package var lessonPosition: LessonPosition? { nil }
-  package var stepResults: [StepResult] { [] }
-  package var viewedSolutions: [String] { [] }
-  package var missedGuess: MissedGuess? { nil }
-  package var mispredictedSteps: [String] { [] }
-  package var failedGoal: Text? { nil }
   package var quizQuestion: QuizQuestion? { nil }
-  package var tasks: [ExamTask] { [] }
-  package var examStatus: ExamStatus? { nil }
-  package var reportedMisses: [[Int]] { [] }
-  package var itemsAtTimeLimit: [ScoredItem] { items }
-  package var referenceInputs: [String]? { nil }
   package func firstTries(scoredAs items: [ScoredItem]) -> [FirstTry] { [] }
 }

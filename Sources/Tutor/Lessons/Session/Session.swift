@@ -1,4 +1,7 @@
 import Console
+import Pictures
+import Scoring
+import Snapshots
 import Timeline
 
 /// One run of a lesson, a quiz, an interview, an exam or the sandbox, driven one line at a time.
@@ -10,19 +13,42 @@ import Timeline
 /// Code that drives, records, grades or draws a session uses the values that these protocols
 /// report, and never names a concrete session type:
 ///
-/// - `RunningSession` runs a line to its end. The other four extend it.
+/// - `RunningSession` runs a line to its end. The others extend it.
 /// - `PromptSession` has completion, replies to questions, and navigation.
 /// - `ScoredSession` has the current step and the points earned.
 /// - `ReplayableSession` has the decisions that a transcript stores for each line.
-/// - `PicturedSession` says what the picture shows, and what it must not give away.
+/// - `LessonSession` and `ExamSession` have what only that kind of session has.
 ///
 /// Each session type has a `CommandTable`, which is the source for command dispatch, `help`,
 /// completion and the command reference in `docs/reference/commands.md`.
-package protocol Session: PromptSession, ReplayableSession, PicturedSession {}
+package protocol Session: PromptSession, ReplayableSession {
+  /// The picture for the step or the pause on the screen.
+  var focus: Focus { get }
+  /// Nil unless the session is a lesson.
+  var asLesson: (any LessonSession)? { get set }
+  /// Nil unless the session is an exam.
+  var asExam: (any ExamSession)? { get set }
+}
+
+extension Session {
+  package var focus: Focus { Focus() }
+
+  package var asLesson: (any LessonSession)? {
+    get { nil }
+    set {}
+  }
+
+  package var asExam: (any ExamSession)? {
+    get { nil }
+    set {}
+  }
+}
 
 extension Console: Session {
   package var mode: SessionMode { .sandbox }
   package var console: Console { self }
+
+  package func submit(answer: SessionInput.Answer) { preconditionFailure("a sandbox asks nothing") }
 
   package var shortPrompt: String {
     // The past is marked whether or not the learner has only looked at it (`isLookingBack`).

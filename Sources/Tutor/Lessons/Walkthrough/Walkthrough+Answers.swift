@@ -31,16 +31,20 @@ extension Walkthrough {
     }
     switch reading {
     case .answer(let words), .reworded(let words):
-      if !AnswerReader.isLiteral(line, words) {
-        say(.note, Message(reader(of: question).echo(words), role: .terminalOnly))
-      }
-      if phase == .asking { answer(words, question) } else { guess(words) }
+      take(SessionInput.Answer(words: words, text: line), to: question)
     case .invalid:
       say(.note, AnswerReader.notUnderstood)
       say(.note, remindersFor(question))
     case .none: return false
     }
     return true
+  }
+
+  mutating func take(_ given: SessionInput.Answer, to question: Question) {
+    if !AnswerReader.isLiteral(given.text, given.words) {
+      say(.note, Message(reader(of: question).echo(given.words), role: .terminalOnly))
+    }
+    if phase == .asking { answer(given.words, question) } else { guess(given.words) }
   }
 
   package func reader(for line: String) -> AnswerReader? {

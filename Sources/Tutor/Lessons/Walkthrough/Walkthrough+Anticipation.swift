@@ -15,11 +15,11 @@ extension Walkthrough {
     // The line ended the task or triggered a hint.
     if phase != .working || hints.last != old.hints.last { return true }
     // Otherwise, look for a hint whose `when` condition holds now but did not hold before.
-    let scene = Check.Scene(console, lastLine: line, lastExit: exit)
-    var cache: Check.OutputCache = [:]
+    let judged = JudgedState(console, lastLine: line, lastExit: exit)
+    var cache: OutputCache = [:]
     return task.hints.contains {
-      !$0.when.isEmpty && $0.when.allHold(in: scene, &cache)
-        && !$0.when.allHold(in: Check.Scene(old.console))
+      !$0.when.isEmpty && $0.when.allHold(in: judged, &cache)
+        && !$0.when.allHold(in: JudgedState(old.console))
     }
   }
 }

@@ -24,9 +24,9 @@ extension Walkthrough {
       task.policy, solutions: [task.solution] + task.alternativeSolutions,
       start: DeferredConsole { [console] in console }, intendedStart: intended
     ) {
-      var scene = Check.Scene($0)
-      scene.isGuarded = true
-      return scene
+      var judged = JudgedState($0)
+      judged.isGuarded = true
+      return judged
     }
   }
 

@@ -81,8 +81,8 @@ extension Walkthrough {
 
   /// The first hint whose condition holds, which addresses the learner's current mistake.
   func matchingHint(of task: Task) -> Task.Hint? {
-    let scene = Check.Scene(console, lastLine: lastLine, lastExit: console.exit)
-    return task.hints.first { !$0.when.isEmpty && $0.when.allHold(in: scene) }
+    let judged = JudgedState(console, lastLine: lastLine, lastExit: console.exit)
+    return task.hints.first { !$0.when.isEmpty && $0.when.allHold(in: judged) }
   }
 
   /// - Parameter cost: a remark in parentheses about the cost; empty for a hint that was not

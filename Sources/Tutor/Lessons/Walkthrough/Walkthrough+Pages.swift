@@ -8,15 +8,15 @@ import Scoring
 /// Prints the lesson's text.
 extension Walkthrough {
   /// The context in which checks run: the current world, on the learner's own machine.
-  package var scene: Check.Scene {
+  package var judged: JudgedState {
     var home = console
     home.returnHome()
-    var scene = Check.Scene(home, lastLine: lastLine, lastExit: console.exit)
-    scene.isGuarded = currentTask?.policy.isGuarded == true
-    return scene
+    var judged = JudgedState(home, lastLine: lastLine, lastExit: console.exit)
+    judged.isGuarded = currentTask?.policy.isGuarded == true
+    return judged
   }
   var text: LessonText.StepText? { lesson.text(in: language).step(step.id) }
-  package var values: LiveValues { LiveValues(scene: scene, score: score, step: step.id) }
+  package var values: LiveValues { LiveValues(judged: judged, score: score, step: step.id) }
 
   /// Lays out text on a new page and appends it to the output. Does nothing in a headless session.
   ///

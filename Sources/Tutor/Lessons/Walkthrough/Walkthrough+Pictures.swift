@@ -92,9 +92,9 @@ extension Walkthrough {
   /// solutions.
   package var goalTraffic: GoalTraffic? {
     guard let task = currentTask, !isOnDetour, shownPause == nil, !hidesSolution else { return nil }
-    var scene: Check.Scene = scene
-    scene.isGuarded = task.policy.isGuarded
-    return scene.traffic(of: task.goals.flatMap(\.checks))
+    var state: JudgedState = judged
+    state.isGuarded = task.policy.isGuarded
+    return state.traffic(of: task.goals.flatMap(\.checks))
   }
 
   /// True at a question that has nothing to draw.

@@ -47,7 +47,7 @@ extension Walkthrough {
   mutating func verify(with script: String) {
     var copy: Console = console
     let result: ScriptResult = copy.run(script: script, .separate)
-    var judgment = Judgment(of: result, in: scene)
+    var judgment = Judgment(of: result, in: judged)
     applyGuards(to: &judgment)
     if result.exit == 0, guards.violations.isEmpty, copy.differs(from: console) { console = copy }
     if let limitation = judgment.limitation { return leaveUnchecked(limitation) }

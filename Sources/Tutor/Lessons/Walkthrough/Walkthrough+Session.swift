@@ -63,3 +63,5 @@ extension Walkthrough: Session {
     }
   }
 }
+
+extension Walkthrough: LessonSession {}

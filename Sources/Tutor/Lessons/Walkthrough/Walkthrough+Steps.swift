@@ -94,9 +94,9 @@ extension Walkthrough {
     // If a recorded route skips the step that sets up a task, the task must not start out solved.
     let isPresolved =
       route.isRecorded && currentTask?.script == nil
-      && currentTask?.checks.allHold(in: scene) == true
+      && currentTask?.checks.allHold(in: judged) == true
     // `needs` and `claims` are the checks that the step's commands and text rely on.
-    if !isUntouched, isPresolved || !(step.needs + step.claims).allHold(in: scene) {
+    if !isUntouched, isPresolved || !(step.needs + step.claims).allHold(in: judged) {
       restoreConsole(to: lesson.console(at: stepIndex, like: console))
       report = setUp()
       wasRebuilt = true

@@ -9,7 +9,7 @@ import Timeline
 /// Tasks, which are judged by the state of the world rather than by the commands that were typed.
 ///
 /// A task has goals or a verify script. Its `guards` are general requirements, such as breaking
-/// nothing else. `scene` is the context in which checks run.
+/// nothing else.
 extension Walkthrough {
   /// Runs after each console line. Finishes the task if it is solved, and otherwise looks for an
   /// automatic hint.
@@ -17,13 +17,14 @@ extension Walkthrough {
     guard let task = currentTask, phase == .working, !isOnDetour else { return }
     // If a guard failed at this same timeline position, the line changed nothing and it still fails.
     guard !guards.areViolated(at: console.timeline.position) else { return }
-    var cache: Check.OutputCache = [:]
-    func hold(_ checks: [Check], in scene: Check.Scene) -> Bool {
+    var cache: OutputCache = [:]
+    func hold(_ checks: [Check], in judged: JudgedState) -> Bool {
       Shortcut.sharedOutput.isEnabled
-        ? checks.allHold(in: scene, &cache) : checks.allHold(in: scene)
+        ? checks.allHold(in: judged, &cache) : checks.allHold(in: judged)
     }
     if task.script == nil {
-      var judgment = Judgment(of: task.goals.map(\.checks), in: scene, stopsAtFailure: true, &cache)
+      var judgment = Judgment(
+        of: task.goals.map(\.checks), in: judged, stopsAtFailure: true, &cache)
       let known: [SharedGuard] = guards.violations.map(\.kind)
       applyGuards(to: &judgment)
       if judgment.isSolved { return solved() }
@@ -38,21 +39,21 @@ extension Walkthrough {
     advise(.reminder) { $0.mentionStoppedClock(after: line) }
     // A mistyped command is not an attempt.
     guard console.exit != Self.notFound else { return }
-    let scene = Check.Scene(console, lastLine: line, lastExit: console.exit)
+    let judged = JudgedState(console, lastLine: line, lastExit: console.exit)
     // The checks ran on the learner's own machine, but hint conditions run on the current one, so
     // the cached output does not apply.
     if console.isAwayFromHome { cache = [:] }
     var isExplained: Bool = false
     // Find a hint that appears automatically (`isPrompt`), applies now and has not appeared yet.
     let found = task.hints.first { hint in
-      guard hint.isPrompt, !hint.when.isEmpty, hold(hint.when, in: scene) else { return false }
+      guard hint.isPrompt, !hint.when.isEmpty, hold(hint.when, in: judged) else { return false }
       if hints.appearedUnasked(hint.id) {
         isExplained = true
         return false
       }
       // While an earlier hint still explains the state, show only a hint that depends on this
       // command.
-      return !isExplained || !hold(hint.when, in: Check.Scene(console))
+      return !isExplained || !hold(hint.when, in: JudgedState(console))
     }
     advise(.placeholder) { $0.explainPlaceholders() }
     guard let hint = found else { return }
@@ -92,7 +93,7 @@ extension Walkthrough {
       return say(.note, Text("There is no task to check here.", "这里没有需要检查的任务。"))
     }
     if let script = task.script { return verify(with: script) }
-    var judgment: Judgment = task.judgment(in: scene)
+    var judgment: Judgment = task.judgment(in: judged)
     applyGuards(to: &judgment)
     if judgment.isSolved { return solved() }
     if let limitation = judgment.limitation, !judgment.hasFailedGoal {

@@ -15,7 +15,7 @@ extension Walkthrough {
     else {
       return nil
     }
-    return Outlook(scene).seconds(until: task.checks)
+    return Outlook(judged).seconds(until: task.checks)
   }
 
   /// The offer to let time pass, if that solves the task.

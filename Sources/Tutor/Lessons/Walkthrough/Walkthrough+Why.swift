@@ -28,7 +28,7 @@ extension Walkthrough {
       }
       return goal
     }
-    let judgment: Judgment = task.judgment(in: scene)
+    let judgment: Judgment = task.judgment(in: judged)
     guard let index = judgment.met.firstIndex(of: false) else { return nil }
     guard task.script == nil else {
       goal.sentences = [Text("The task's verify script passes", "任务的验证脚本执行成功")[language]]
@@ -46,7 +46,8 @@ extension Walkthrough {
     guard !hidesSolution || isDiagnosing else { return goal }
     // Prefer the cause of a failing check, and fall back to a problem with an object that it names.
     goal.cause =
-      unmet.lazy.compactMap { judgment.scene.cause(ofFailing: task.goals[$0].checks)?.answer }.first
+      unmet.lazy.compactMap { judgment.judged.cause(ofFailing: task.goals[$0].checks)?.answer }
+      .first
     for case .object(let name) in objects where goal.cause == nil {
       goal.cause = console.snapshot.cause(about: [name])
     }
@@ -66,7 +67,7 @@ extension Walkthrough {
       return nil
     }
     if let violation = guards.violations.first { return violation.kind.requirement }
-    let judgment: Judgment = task.judgment(in: scene)
+    let judgment: Judgment = task.judgment(in: judged)
     let words: [String] = [Language.english, .chinese].compactMap { language in
       task.goals.checklist(judgment, language).first { !$0.unmet.isEmpty }?.parts.map(\.words)
         .joined()
@@ -100,7 +101,7 @@ extension Walkthrough {
         Self.sendingOptions.contains(where: word.hasPrefix)
       }
     }
-    var copy: Console = scene.consoleForChecking
+    var copy: Console = judged.consoleForChecking
     _ = copy.run(line) { Console.noDisk($0) }
     return !copy.differs(from: console)
   }
@@ -111,7 +112,7 @@ extension Walkthrough {
       text?.part("hint " + $0.id) ?? []
     }
     return hints.flatMap { $0.commands(isLesson: false) }.filter { line in
-      var copy: Console = scene.consoleForChecking
+      var copy: Console = judged.consoleForChecking
       return ["kubectl ", "docker ", "helm ", "on "].contains(where: line.hasPrefix)
         && copy.run(line) { Console.noDisk($0) }.exit == 0 && !copy.differs(from: console)
     }

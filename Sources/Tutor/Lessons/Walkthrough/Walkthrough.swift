@@ -106,18 +106,18 @@ package struct Walkthrough: Sendable {
 
   package init(
     _ lesson: Lesson, course: Course? = nil, glossary: Glossary = .empty, seed: UInt64 = 1,
-    _ surroundings: SessionSettings = SessionSettings(),
+    _ settings: SessionSettings = SessionSettings(),
     dryRunVerdict: Text? = nil
   ) {
     self.dryRunVerdict = dryRunVerdict
     self.lesson = lesson
     self.course = course
     self.glossary = glossary
-    settings = surroundings
+    self.settings = settings
     route = StepRoute(stepCount: lesson.steps.count)
-    console = lesson.beginning(seed: seed, surroundings.language)
+    console = lesson.beginning(seed: seed, settings.language)
     consolesByWorldName = ["fresh": console]
-    console.sessionSettings = surroundings
+    console.sessionSettings = settings
     consoleAtStepStart = console
     score = Score(lesson)
     enter(0, afterLine: false, isUntouched: true)
@@ -176,6 +176,14 @@ package struct Walkthrough: Sendable {
   // MARK: Lines
 
   /// Accepts an input line. Call `advance` to run it, and `takeSpans` to get the output.
+  package mutating func submit(answer: SessionInput.Answer) {
+    let start: Int = pendingSpans.count
+    defer { keepPause(printedFrom: start) }
+    missedGuess = nil
+    guard !confirm(answer.text), let question = currentQuestion else { return }
+    take(answer, to: question)
+  }
+
   package mutating func submit(_ line: String) {
     let line = line.trimmed
     let start = pendingSpans.count

@@ -20,7 +20,7 @@ extension AssignmentFile {
   package func candidates(in practice: Practice) throws(LessonProblem) -> [Template] {
     let ids = Set(try pools(in: practice, seed: nil).pools.joined())
     guard !ids.isEmpty else { throw LessonProblem("", workLine, "the course has nothing to draw") }
-    return (mode == "quiz" ? practice.questions : practice.tasks).filter { template in
+    return (mode == .quiz ? practice.questions : practice.tasks).filter { template in
       ([template] + template.faults).contains { ids.contains($0.id) }
     }
   }

@@ -19,11 +19,11 @@ extension ExamTask {
   ///
   /// - Parameter earned: whether each mark was earned.
   func diagnoses(of earned: [Bool], in console: Console) -> [Diagnosis] {
-    // A scene is the context in which checks run. Guards, which only have to stay true, are skipped.
-    let scene = Check.Scene(console.atRestWithHistory)
+    // Guards, which only have to stay true, are skipped.
+    let judged = JudgedState(console.atRestWithHistory)
     var found: [Diagnosis] = []
     for (index, mark) in assignment.marks.enumerated() where !earned[index] && !mark.isGuard {
-      guard let cause = scene.cause(ofFailing: mark.checks) ?? causeOfSymptom(in: scene),
+      guard let cause = judged.cause(ofFailing: mark.checks) ?? causeOfSymptom(in: judged),
         !found.contains(where: { $0.cause.text == cause.text })
       else { continue }
       found.append(Diagnosis(mark: index, cause: cause))
@@ -33,12 +33,12 @@ extension ExamTask {
 
   /// Falls back to the cause of a fault's symptom. Returns nil if the task requires more than
   /// repairing its faults, because the symptom then may not explain a missed mark.
-  private func causeOfSymptom(in scene: Check.Scene) -> CheckCause? {
+  private func causeOfSymptom(in judged: JudgedState) -> CheckCause? {
     guard assignment.solution == faults.flatMap(\.solution) else { return nil }
     for fault in faults {
       let words: [String] = (fault.object ?? "").split(separator: " ").map(String.init)
-      if let found = scene.cause(about: words)
-        ?? scene.cause(ofLine: fault.symptom, mayBlameIt: true)
+      if let found = judged.cause(about: words)
+        ?? judged.cause(ofLine: fault.symptom, mayBlameIt: true)
       {
         return found
       }

@@ -334,3 +334,7 @@ extension Console {
     return first
   }
 }
+
+extension Exam: ExamSession {
+  package func submit(answer: SessionInput.Answer) { preconditionFailure("an exam asks nothing") }
+}

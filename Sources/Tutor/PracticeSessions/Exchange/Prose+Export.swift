@@ -13,7 +13,7 @@ extension Prose {
   /// - Parameter console: nil for an imported question, which has no live values or commands.
   func resolved(in language: Language, on console: Console?) -> [Block] {
     guard let console else { return self[language] }
-    let values = LiveValues(scene: Check.Scene(console), score: Score(), step: "")
+    let values = LiveValues(judged: JudgedState(console), score: Score(), step: "")
     return self[language].map { Block(content: $0.resolved(values), line: $0.line) }
   }
 

@@ -111,6 +111,10 @@ package struct Interview: StagedSession {
 
   // MARK: Lines
 
+  package mutating func submit(answer: SessionInput.Answer) {
+    if let letter = answer.words.first { choose(letter) }
+  }
+
   package mutating func submit(_ line: String) {
     let line = line.trimmed
     if let letter = answer(in: line)?.first { return choose(letter) }

@@ -12,7 +12,7 @@ extension Quiz {
     guard case .task(let task) = question.content,
       stage.pending == nil, violations.isEmpty, console.snapshot.hasMoved(since: beginning.snapshot)
     else { return nil }
-    return Outlook(task.scene(of: stage.console)).seconds(until: task.marks.flatMap(\.checks))
+    return Outlook(task.judged(of: stage.console)).seconds(until: task.marks.flatMap(\.checks))
   }
 
   /// The offer to let time pass, if that solves the task.

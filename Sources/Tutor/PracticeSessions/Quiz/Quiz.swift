@@ -232,6 +232,8 @@ package struct Quiz: StagedSession {
 
   // MARK: Lines
 
+  package mutating func submit(answer: SessionInput.Answer) { gradeAnswer(answer.words) }
+
   package mutating func submit(_ line: String) {
     let line = line.trimmed
     if stage.advancesTrace(line) || stage.isBusy { return stage.begin(line) }

@@ -29,7 +29,7 @@ package struct Mistakes {
   package private(set) var excused: [Int: String] = [:]
 
   private let records: [LineRecord]
-  private let mode: String
+  private let mode: SessionMode?
   private var expected = ExpectedCommands(step: nil, in: [])
   /// The files that the learner has written in the current step.
   private var written: Set<String> = []
@@ -39,7 +39,7 @@ package struct Mistakes {
   ///   - replayedItems: the items that each input changed, for release 0.2.0, which recorded none.
   package init(_ transcript: Transcript, lessons: [Lesson], replayedItems: [[ScoredItem]] = []) {
     var records: [LineRecord] = transcript.lines.map(\.record)
-    for part in transcript.parts where part.start.kind == "lesson" {
+    for part in transcript.parts where part.start.kind == .lesson {
       let ids: [String?] = transcript.stepIDs(
         in: part, lessonSteps: lessons.first?.steps.map(\.id) ?? [])
       for (index, id) in zip(part.range, ids) { records[index].step = id }
@@ -48,8 +48,8 @@ package struct Mistakes {
       for (index, items) in zip(records.indices, replayedItems) { records[index].items = items }
     }
     self.records = records
-    mode = transcript.start?.kind ?? ""
-    if mode != "interview" { classify(lessons) }
+    mode = transcript.start?.kind
+    if mode != .interview { classify(lessons) }
   }
 
   /// The items, with the excused inputs subtracted from their attempts.
@@ -84,11 +84,11 @@ package struct Mistakes {
       if let tried, tried.kind != "task" || tried.outcome != .open {
         // A wrong prediction is recorded as passed.
         let isWrongGuess: Bool = tried.kind == "predict" && tried.answer != tried.truth
-        if mode != "exam", tried.outcome != .passed || isWrongGuess { kinds[index] = .wrong }
+        if mode != .exam, tried.outcome != .passed || isWrongGuess { kinds[index] = .wrong }
       } else if tried != nil || record.exit != 0 {
         expected = cache[step] ?? ExpectedCommands(step: step, in: lessons)
         cache[step] = expected
-        if let tried, mode == "lesson" {
+        if let tried, mode == .lesson {
           if isWrongAttempt(at: index) { kinds[index] = .wrong } else { excused[index] = tried.id }
         } else if isOwnFailure(at: index) {
           kinds[index] = .failed
@@ -146,7 +146,7 @@ package struct Mistakes {
   /// True if the input may be an answer rather than a command. A prediction at a pause and an
   /// unclear answer change no item, and their records repeat the previous exit code.
   private func mayBeAnswer(at index: Int) -> Bool {
-    guard mode == "quiz" || mode == "lesson" && expected.kind != .task else { return false }
+    guard mode == .quiz || mode == .lesson && expected.kind != .task else { return false }
     let record: LineRecord = records[index]
     let words: [String] = record.line.split(separator: " ").map(String.init)
     guard record.interpretedAnswer == nil, record.line.count > 1, let first = words.first else {

@@ -39,7 +39,7 @@ package struct Moments {
     }
     let help = [Int: [Moment]](
       grouping: transcript.freeHelp(lessons: lessons) + asked, by: \.position)
-    var readsScreens: Bool = transcript.start?.heading == nil && transcript.start?.kind != "sandbox"
+    var readsScreens: Bool = transcript.start?.heading == nil && transcript.start?.kind != .sandbox
     for (number, part) in transcript.parts.enumerated() {
       let start = part.start
       let ids = [start.chosen, start.provenance.steps, transcript.items(in: part).map(\.id)]
@@ -98,19 +98,19 @@ package struct Moments {
     }
   }
 
-  private mutating func addEvents(of record: LineRecord, at position: Int, mode: String) {
+  private mutating func addEvents(of record: LineRecord, at position: Int, mode: SessionMode) {
     for item in record.items {
       let old = items.updateValue(item, forKey: item.id)
       if item.outcome == .earlier || item == old { continue }
       if item.outcome == .skipped {
         add(.skipped, at: position, titles[item.id] ?? item.id, id: item.id)
-      } else if ["exam", "interview"].contains(mode), item.outcome == .failed, item.maximum > 0 {
+      } else if [.exam, .interview].contains(mode), item.outcome == .failed, item.maximum > 0 {
         add(.lost, at: position, titles[item.id] ?? item.id, id: item.id)
       }
     }
-    let word = mode == "sandbox" ? nil : ControlWord.find(record.line)?.word
-    if word == .hint, mode != "exam" { add(.hint, at: position, "") }
-    if word == .solution, mode != "exam" { add(.solution, at: position, "") }
+    let word = mode == .sandbox ? nil : ControlWord.find(record.line)?.word
+    if word == .hint, mode != .exam { add(.hint, at: position, "") }
+    if word == .solution, mode != .exam { add(.solution, at: position, "") }
     let answered: ScoredItem? = record.items.first { $0.answer != nil }
     // At most one of these: a wrong prediction, a wrong answer, another mistake, or an automatic
     // hint that followed no mistake.

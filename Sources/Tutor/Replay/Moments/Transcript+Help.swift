@@ -15,7 +15,7 @@ extension Transcript {
 
   /// The uses of free help, other than hints and questions, while a task or a question was open.
   package func freeHelp(lessons: [Lesson]) -> [Moment] {
-    guard ["lesson", "quiz"].contains(start?.kind) else { return [] }
+    guard [.lesson, .quiz].contains(start?.kind) else { return [] }
     // Help is not reported at steps that have nothing to solve or are already finished.
     var closed = Set<String>(
       lessons.first?.steps.filter { [.text, .walk].contains($0.kind) }.map(\.id) ?? [])

@@ -252,7 +252,8 @@ struct ComposeLoader {
   ) throws(Halt) -> ComposeVariables {
     var variables = ComposeVariables()
     for path in envFiles.isEmpty ? [FilePath.absolute(".env", in: directory)] : envFiles {
-      let found: ContentLookup = try system.walking(path, for: .variables) { system throws(Halt) in
+      let found: ContentLookup = try system.traversing(path, for: .variables) {
+        system throws(Halt) in
         try system.content(at: path)
       }
       switch found {

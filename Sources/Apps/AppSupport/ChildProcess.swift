@@ -47,12 +47,22 @@ package final class ChildProcess {
   }
 
   /// In the child: sends a JSON line to the parent, and exits if the parent is gone.
-  package static func reply(_ value: Value) {
-    let line: String = value.json(escapingHTML: false) + "\n"
+  package static func reply(_ message: some Encodable) {
+    let line: Bytes = JSONLine.encoded(message) + [10]
     do { try FileDescriptor.standardOutput.write(line) } catch { CurrentProcess.exit(1) }
   }
 
-  package func send(_ line: String) { try? input?.write(line + "\n") }
+  package func send(_ message: some Encodable) {
+    try? input?.write(JSONLine.encoded(message) + [10])
+  }
+
+  /// Removes the next complete message from the buffer, and any other lines before it.
+  package func nextMessage<Message: Decodable>() -> Message? {
+    while let line = lines.next() {
+      if let message: Message = JSONLine.decoded(line) { return message }
+    }
+    return nil
+  }
 
   /// Buffers the child's available output, blocking until there is some. Returns false at the end
   /// of the output.

@@ -5,9 +5,9 @@ import Tree
 
 /// A record of when an attempt earned its points. It lets a grade be recomputed for a different
 /// deadline without another replay.
-package struct AttemptHistory: Hashable, Sendable {
+package struct AttemptHistory: Hashable, Codable, Sendable {
   /// The score after a number of inputs.
-  package struct Milestone: Hashable, Sendable {
+  package struct Milestone: Hashable, Codable, Sendable {
     package let inputs: Int
     package let score: Int
     /// The scores of the items that have changed since the previous milestone, by ID.

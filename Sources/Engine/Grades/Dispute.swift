@@ -5,7 +5,7 @@ import Tree
 
 /// A transcript from another build whose replay did not confirm its record. The replay may be wrong
 /// because the model has changed, and the record because anyone can edit a file.
-package struct Dispute: Hashable, Sendable {
+package struct Dispute: Hashable, Codable, Sendable {
   package enum Side: CaseIterable, Sendable { case record, replay }
 
   /// Nil for an unsubmitted exam without provisional points.
@@ -15,7 +15,7 @@ package struct Dispute: Hashable, Sendable {
 }
 
 /// The result that a transcript's records claim, with the history that late penalties need.
-package struct RecordedResult: Hashable, Sendable {
+package struct RecordedResult: Hashable, Codable, Sendable {
   package var items: [ScoredItem]
   var milestones: [AttemptHistory.Milestone] = []
   /// In an exam, this is the last input before `submit`, which may not have reached a cluster.

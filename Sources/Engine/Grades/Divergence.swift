@@ -2,7 +2,7 @@ import Scoring
 import TranscriptFormat
 
 /// An input whose replay differs from the recording.
-package struct Divergence: Hashable, Sendable {
+package struct Divergence: Hashable, Codable, Sendable {
   /// The input's number, counted from 1.
   package let number: Int
   package let line: String

@@ -2,7 +2,7 @@ import Hashing
 import TranscriptFormat
 
 /// Digests for recognizing copied work. Neither depends on the learner's ID.
-package struct Fingerprints: Hashable, Sendable {
+package struct Fingerprints: Hashable, Codable, Sendable {
   /// A digest of the start time, the seed, and every input with its time to the millisecond.
   package var recording: String = ""
   /// A digest of every input's text. It is empty unless at least two inputs are the student's own

@@ -5,9 +5,9 @@ import TranscriptFormat
 /// The result of grading one transcript, and one row of a grade report. It round-trips through
 /// JSON, because worker processes compute it. `GradeRecord` combines a student's results into their
 /// grade.
-package struct Grade: Hashable, Sendable {
+package struct Grade: Hashable, Codable, Sendable {
   /// How far the score can be trusted. Later cases take precedence.
-  package enum Status: String, CaseIterable, Sendable {
+  package enum Status: String, CaseIterable, Codable, Sendable {
     /// The file is intact, and either its inputs earn the recorded score or a class server wrote it.
     case verified
     /// The file is intact, but this engine and course cannot confirm its score.
@@ -19,13 +19,13 @@ package struct Grade: Hashable, Sendable {
   }
 
   /// Whether the replay's output matches the recording. It never affects the verdict.
-  package enum Screen: String, Sendable {
+  package enum Screen: String, Codable, Sendable {
     case same, different
     case notCompared = "not-compared"
   }
 
   /// Another student's run with unusually similar inputs. It is not a flag.
-  package struct Resemblance: Hashable, Sendable {
+  package struct Resemblance: Hashable, Codable, Sendable {
     package let file: String
     package let learner: String
     /// The number of distinct inputs that both runs have.

@@ -1,10 +1,10 @@
 import Messages
 
 /// A finding about a submission that the teacher should know, with its evidence.
-package struct GradeFlag: Hashable, Sendable {
+package struct GradeFlag: Hashable, Codable, Sendable {
   /// The raw values appear in reports and in the `accept` field of decisions.
   /// `ReferencePage+GradeFlags.swift` explains each one, and generates the manual's table of them.
-  package enum Code: String, CaseIterable, Sendable {
+  package enum Code: String, CaseIterable, Codable, Sendable {
     case modified
     case unverified
     case solve

@@ -4,8 +4,8 @@ import Typography
 
 /// A notable event in a transcript, such as a mistake or the start of a step. The player and the
 /// reports list these.
-package struct Moment: Hashable, Sendable {
-  package enum Kind: String, Sendable {
+package struct Moment: Hashable, Codable, Sendable {
+  package enum Kind: String, Codable, Sendable {
     /// The start of a step, a question or a task.
     case task
     case hint, solution

@@ -3,7 +3,7 @@ import Scoring
 import Tree
 
 /// The details of a replay, beyond its scored items, that the class report's grid shows.
-package struct StepOutline: Hashable, Sendable {
+package struct StepOutline: Hashable, Codable, Sendable {
   /// The lesson's title; empty for other sessions.
   package var title: Text = .none
   /// Titles by item ID.

@@ -1,5 +1,5 @@
 /// The timing of one attempt. Times are in Unix seconds.
-package struct AttemptClock: Hashable, Sendable {
+package struct AttemptClock: Hashable, Codable, Sendable {
   package var start: Int64
   package var lastInput: Int64
   /// An exam's time limit, as recorded; nil for other kinds of work.

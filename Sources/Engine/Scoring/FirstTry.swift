@@ -4,8 +4,8 @@ import Typography
 
 /// The result of a student's first try at a question, a prediction or a task. The class report uses
 /// it to find what to reteach.
-package struct FirstTry: Hashable, Sendable {
-  package struct Mistake: Hashable, Sendable {
+package struct FirstTry: Hashable, Codable, Sendable {
+  package struct Mistake: Hashable, Codable, Sendable {
     /// Groups the students who made the same mistake, in either language.
     package let key: String
     /// The wrong answer or the failed goal. The text is empty in a language that the transcript

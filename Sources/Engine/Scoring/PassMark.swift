@@ -1,5 +1,5 @@
 /// The percentage of the points that is required to pass.
-package struct PassMark: Hashable, Sendable {
+package struct PassMark: Hashable, Codable, Sendable {
   package let percent: Int
 
   /// The default for a lesson.

@@ -1,5 +1,5 @@
 /// A score and its maximum, in thousandths of a point.
-package struct Points: Hashable, Sendable {
+package struct Points: Hashable, Codable, Sendable {
   package var score: Int
   package var maximum: Int
 

@@ -1,6 +1,6 @@
 /// A unit of scoring: a lesson step, a quiz question or an exam task.
-package struct ScoredItem: Hashable, Sendable {
-  package enum Outcome: String, Sendable, CaseIterable {
+package struct ScoredItem: Hashable, Codable, Sendable {
+  package enum Outcome: String, Codable, Sendable, CaseIterable {
     /// Not finished.
     case open
     case passed

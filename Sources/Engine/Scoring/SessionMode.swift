@@ -1,5 +1,5 @@
 /// The kind of a session. A review is a quiz. The raw values are stored in transcripts.
-package enum SessionMode: String, Sendable {
+package enum SessionMode: String, Codable, Sendable {
   case sandbox, lesson, quiz, interview, exam
 
   /// True if only what a real cluster offers is available: no debugger, live view or outside files.

@@ -1,7 +1,7 @@
 import Tree
 
 /// A link to the lesson step that teaches a task, a question or one of their key points.
-package struct StudyLink: Hashable, Sendable {
+package struct StudyLink: Hashable, Codable, Sendable {
   package let lesson: String
   /// Empty for the lesson as a whole.
   package let step: String

@@ -1,7 +1,7 @@
 import Tree
 
 /// A question to the tutor. It is not an input, so no replay or grade depends on it or its reply.
-package struct QuestionRecord: Hashable, Sendable {
+package struct QuestionRecord: Hashable, Codable, Sendable {
   package let text: String
   /// The lesson step at which it was asked.
   package let step: String?

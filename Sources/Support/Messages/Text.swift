@@ -5,7 +5,7 @@ public enum Language: String, Sendable, CaseIterable {
 }
 
 /// A message in English and Chinese. Each version is written separately, not translated literally.
-public struct Text: Hashable, Sendable {
+public struct Text: Hashable, Codable, Sendable {
   public let english: String
   public let chinese: String
 

@@ -105,7 +105,7 @@ import Tree
 
   @Test func anExamHasAMark() {
     var grade = Self.grade
-    grade.passMark = .standard(for: "exam")
+    grade.passMark = .standard(for: .exam)
     grade.isCompleted = true
     grade.items = [ScoredItem(id: "a", kind: "task", maximum: 100)]
     for (score, passes) in [(65, false), (66, true)] {

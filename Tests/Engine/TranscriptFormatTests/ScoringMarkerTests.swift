@@ -5,11 +5,12 @@ import Tree
 @testable import TranscriptFormat
 
 @Suite struct ScoringMarkerTests {
-  private func start(_ kind: String = "lesson", scoring: Value?) -> SessionStart? {
+  private func start(_ kind: SessionMode = .lesson, scoring: Value?) -> SessionStart? {
     var around: Value = ["lang": "en", "columns": 80, "interactive": true]
     around["scoring"] = scoring
     return SessionStart([
-      "format": 2, "kind": .string(kind), "seed": "1", "setup": .emptyObject, "around": around,
+      "format": 2, "kind": .string(kind.rawValue), "seed": "1", "setup": .emptyObject,
+      "around": around,
     ])
   }
 

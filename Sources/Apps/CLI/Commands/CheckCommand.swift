@@ -163,7 +163,7 @@ struct CheckCommand: ParsableCommand {
     let proof: CheckReport = warningsAsErrors ? proof.withWarningsAsErrors : proof
     if upload {
       for finding in proof.findings {
-        ChildProcess.reply(["failure": .string(finding.description)])
+        ChildProcess.reply(UploadCheck.Reply.failure(finding.description))
       }
     } else {
       Output.write(shard == nil ? proof.text : proof.json)

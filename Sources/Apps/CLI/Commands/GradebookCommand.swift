@@ -125,7 +125,7 @@ struct GradebookCommand: ParsableCommand {
       try grades.replay(file, assignment, on: pool) {
         done += 1
         // Reporting to the parent also exits this process if the teacher's server has stopped.
-        if background { ChildProcess.reply(.int(Int64(done))) }
+        if background { ChildProcess.reply(done) }
         progress.report(
           localized(
             "Grading \(id): \(done) of \(files.count)", "正在为 \(id) 评分：\(done)/\(files.count)"))

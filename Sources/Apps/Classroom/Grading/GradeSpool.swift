@@ -2,7 +2,6 @@ import AppSupport
 import Grades
 import Messages
 import Platform
-import Tree
 
 /// Holds grades until the whole class is known: the first few hundred in memory, and the rest in
 /// an unlinked temporary file.
@@ -21,14 +20,14 @@ final class GradeSpool {
 
   var count: Int { entries.count }
 
-  /// Appends a grade that must stay in memory, because its JSON lacks a class server's fields.
+  /// Appends a grade that stays in memory.
   func keep(_ grade: Grade) { entries.append(.inMemory(grade)) }
 
   func append(_ grade: Grade) throws {
     if count >= Self.memoryLimit, file == nil { file = try? FileSystem.makeTemporaryFile() }
     // Without a writable folder, everything stays in memory.
     guard let file else { return keep(grade) }
-    let bytes = Array(grade.workerTree.json().utf8)
+    let bytes = JSONLine.encoded(grade)
     try Disk.at(FileSystem.temporaryDirectory) {
       try file.seek(to: fileSize)
       try file.write(bytes)
@@ -42,7 +41,8 @@ final class GradeSpool {
     case .inMemory(let grade): return grade
     case .onDisk(let range):
       try file?.seek(to: range.lowerBound)
-      guard let bytes = try file?.read(upTo: range.count), let grade = Grade(try Value(json: bytes))
+      guard let bytes = try file?.read(upTo: range.count),
+        let grade: Grade = JSONLine.decoded(bytes)
       else {
         throw ExitError(
           path: FileSystem.temporaryDirectory, Text("a temporary file is damaged", "临时文件已损坏"))

@@ -91,7 +91,7 @@ package struct GradeStream {
     }
     let isReplayOnly: Bool = request["replayOnly"] == true
     let respond = { [assignment, writer] (result: Grade) in
-      if isReplayOnly { return writer.write(["id": id, "replay": result.workerTree]) }
+      if isReplayOnly { return writer.write(["id": id, "replay": result.storedTree]) }
       let alone = Gradebook(roster: nil, assignment: assignment)
       alone.isGradedAlone = true
       try alone.add([result], path: SubmissionPath("", allowsCanvas: false), assignment: assignment)

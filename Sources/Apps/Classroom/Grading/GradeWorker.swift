@@ -4,50 +4,75 @@ import Driver
 import Grades
 import Platform
 import TranscriptFormat
-import Tree
 
-/// The child process of `grade` that replays transcripts. Both directions are JSON lines.
-///
-/// It reads `{"assignment"}` once and then `{"file", "transcript", "state", "due", "attempts"}`
-/// for each job. Before the `{"grade"}` it writes `{"draft"}` and `{"at", "line"}`, so that a crash can be
-/// attributed to an input.
-///
-/// A job with a `"page"` also writes the replay page to that path. The worker first reports
-/// `{"graded"}`, so that the grade survives if the page exceeds a limit. The parent then
-/// repeats the job with `"graded"` and `"failure"`, for a page that shows only the terminal.
+/// The child process of `grade` that replays transcripts.
 package enum GradeWorker {
+  enum Request: Codable {
+    /// The text of the assignment, before the first job.
+    case assignment(String)
+    case job(Job)
+  }
+
+  struct Job: Codable {
+    let file: String
+    let transcript: String
+    let stateFolder: String?
+    /// In Unix seconds.
+    let due: Int64?
+    let attempts: Int?
+    /// The path to write the replay page to.
+    let page: String?
+    /// Set when the job is repeated because a worker died, for a page that shows only the terminal.
+    var failure: Failure?
+  }
+
+  struct Failure: Codable {
+    let grade: Grade
+    let reason: String
+  }
+
+  /// All but the last let the parent explain a crash.
+  enum Reply: Codable {
+    /// The grade as known before the replay.
+    case draft(Grade)
+    case willPlay(number: Int, line: String)
+    /// The finished grade, before the replay page is written.
+    case graded(Grade)
+    case done(Grade)
+  }
+
   package static func run(_ grader: Grader, _ limits: Limits) throws {
     Limits.limitMemory()
     let alwaysOutlines: Bool = grader.outlinesSteps
     var grader = grader
-    grader.willReplay = { ChildProcess.reply(["draft": $0.workerTree]) }
+    grader.willReplay = { ChildProcess.reply(Reply.draft($0)) }
     grader.willPlay = {
-      ChildProcess.reply(["at": .int(Int64($0)), "line": .string(String($1.prefix(200)))])
+      ChildProcess.reply(Reply.willPlay(number: $0, line: String($1.prefix(200))))
     }
     let classAssignments = ClassAssignments(course: grader.factory)
     var input = LineBuffer(.standardInput)
-    while let line = input.wait(), let job = try? Value(json: line) {
+    while let request: Request = input.wait().flatMap(JSONLine.decoded) {
       limits.limitCPUTime()
-      if let text = job["assignment"]?.string {
+      switch request {
+      case .assignment(let text):
         grader.assignment = try AssignmentFile(text, path: "", grader.factory)
-      } else if let text = job["transcript"]?.string {
-        grader.stateFolder = job["state"]?.string
+      case .job(let job):
+        grader.stateFolder = job.stateFolder
         if grader.assignment == nil {
           grader.factory = classAssignments.factory(
-            of: SessionStart(heading: text)?.assignment ?? "", near: grader.stateFolder)
+            of: SessionStart(heading: job.transcript)?.assignment ?? "", near: grader.stateFolder)
         }
-        grader.due = job["due"]?.int
-        grader.attempts = job["attempts"]?.int.map { Int($0) }
-        let page = job["page"]?.string
-        grader.outlinesSteps = alwaysOutlines || page != nil
-        var grade =
-          job["graded"].flatMap(Grade.init) ?? grader.grade(text, file: job["file"]?.string ?? "")
-        if let page, grade.status != .unreadable {
-          ChildProcess.reply(["graded": grade.workerTree])
+        grader.due = job.due
+        grader.attempts = job.attempts
+        grader.outlinesSteps = alwaysOutlines || job.page != nil
+        var grade: Grade = job.failure?.grade ?? grader.grade(job.transcript, file: job.file)
+        if let page = job.page, grade.status != .unreadable {
+          ChildProcess.reply(Reply.graded(grade))
           limits.limitCPUTime()
-          writePage(of: text, to: page, failure: job["failure"]?.string, grader.factory, &grade)
+          writePage(
+            of: job.transcript, to: page, failure: job.failure?.reason, grader.factory, &grade)
         }
-        ChildProcess.reply(["grade": grade.workerTree])
+        ChildProcess.reply(Reply.done(grade))
       }
     }
   }

@@ -3,13 +3,21 @@ import Driver
 import Messages
 import Platform
 import TranscriptFormat
-import Tree
 
 /// The child process of `transcript convert --to html`, which replays within the limits of `grade`.
-///
-/// It reads one JSON line, `{"transcript", "stop", "reason"}`, and writes `{"at"}` before each
-/// input. At the end it writes `{"pageLines"}`, followed by that many lines of HTML.
 package enum PageWorker {
+  private struct Job: Codable {
+    let transcript: String
+    /// The input at which an earlier worker died, with the reason.
+    var stop: Int?
+    var reason: String = ""
+  }
+
+  private enum Reply: Codable {
+    case willPlay(Int)
+    case page(String)
+  }
+
   private enum Outcome {
     case page(String)
     case failure(input: Int, reason: String)
@@ -22,14 +30,13 @@ package enum PageWorker {
     Limits.limitMemory()
     limits.limitCPUTime()
     var input = LineBuffer(.standardInput)
-    guard let line = input.wait(), let job = try? Value(json: line) else { return }
-    let transcript = try Transcript(parsing: job["transcript"]?.string ?? "")
-    let stop = job["stop"]?.int.map { (Int($0), job["reason"]?.string ?? "") }
+    guard let job: Job = input.wait().flatMap(JSONLine.decoded) else { return }
+    let transcript = try Transcript(parsing: job.transcript)
+    let stop = job.stop.map { ($0, job.reason) }
     let page = TranscriptPages.replayed(transcript, factory, stop: stop) { number, _ in
-      ChildProcess.reply(["at": .int(Int64(number))])
+      ChildProcess.reply(Reply.willPlay(number))
     }
-    ChildProcess.reply(["pageLines": .int(Int64(page.utf8.count { $0 == 10 } + 1))])
-    try FileDescriptor.standardOutput.write(page + "\n")
+    ChildProcess.reply(Reply.page(page))
   }
 
   /// The parent's side. If the child exceeds a limit, a second one replays the inputs before that.
@@ -39,40 +46,35 @@ package enum PageWorker {
     for transcript: Transcript, text: String, language: Language, arguments: [String],
     _ factory: SessionFactory, _ limits: Limits
   ) throws -> String {
-    var job: Value = ["transcript": .string(text)]
+    var job = Job(transcript: text)
     while true {
       switch try attempt(job, arguments, limits) {
       case .page(let html): return html
       case .failure(let input, let reason):
-        guard input > 0, job["stop"] == nil else {
+        guard input > 0, job.stop == nil else {
           return TranscriptPages.terminalOnly(
             transcript, reason: reason, lessons: factory.lessons(of: transcript), language: language
           )
         }
-        job["stop"] = .int(Int64(input))
-        job["reason"] = .string(reason)
+        job.stop = input
+        job.reason = reason
       }
     }
   }
 
-  private static func attempt(_ job: Value, _ arguments: [String], _ limits: Limits) throws
+  private static func attempt(_ job: Job, _ arguments: [String], _ limits: Limits) throws
     -> Outcome
   {
     let process = try ChildProcess(arguments)
-    process.send(job.json(escapingHTML: false))
+    process.send(job)
     var input = 0
-    var page: (lines: [String], count: Int?) = ([], nil)
     while process.receive() {
-      while let line = process.nextLine() {
-        if page.count != nil {
-          page.lines.append(line)
-        } else if let message = try? Value(json: line) {
-          if let number = message["at"]?.int { input = Int(number) }
-          page.count = message["pageLines"]?.int.map { Int($0) }
-        }
-        if page.lines.count == page.count {
+      while let reply: Reply = process.nextMessage() {
+        switch reply {
+        case .willPlay(let number): input = number
+        case .page(let html):
           process.end(isKilled: false)
-          return .page(page.lines.joined(separator: "\n"))
+          return .page(html)
         }
       }
     }

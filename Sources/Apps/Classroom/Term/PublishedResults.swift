@@ -42,7 +42,7 @@ package struct PublishedResults {
       result.flags = attempt.flags.map {
         $0.code == .fullCredit ? $0 : GradeFlag($0.code, .none)
       }
-      return key(of: attempt) + result.workerTree.json() + "\n"
+      return key(of: attempt) + result.storedTree.json() + "\n"
     }.joined()
     guard text != Disk.read(path).text ?? "" else { return }
     Disk.makeFolder(Disk.folder(of: path), mode: 0o775)

@@ -93,11 +93,9 @@ package final class ReplayCache {
     let path: String = entry(digests[file.stamp] ?? "", context)
     let lines: [ArraySlice<UInt8>] = ((try? Disk.bytes(path, limit: 64 << 20)) ?? []).split(
       separator: 10)
-    guard lines.count == 2, var tree = try? Value(json: Array(lines[0])) else { return nil }
-    if withOutline, let outline = try? Value(json: Array(lines[1])), !outline.isNull {
-      tree["outline"] = outline
-    }
-    return Grade(tree)
+    guard lines.count == 2, var grade: Grade = JSONLine.decoded(Bytes(lines[0])) else { return nil }
+    if withOutline { grade.outline = JSONLine.decoded(Bytes(lines[1])) }
+    return grade
   }
 
   /// Delivers the stored result, or else replays the transcript and stores that.
@@ -118,11 +116,11 @@ package final class ReplayCache {
     let text: String = file.text
     let path: String = entry(SHA256.hex(of: text), context)
     try pool.submit(text, file: file.path, stateFolder: file.stateFolder, window: window) { grade in
-      var tree: Value = grade.workerTree
       // The outline is more than half of an entry, and a grade does not need it.
-      let outline: Value = tree["outline"] ?? .null
-      tree["outline"] = Value?.none
-      self.write([tree, outline].map { $0.json(escapingHTML: false) + "\n" }.joined(), to: path)
+      var brief: Grade = grade
+      brief.outline = nil
+      let entry: Bytes = JSONLine.encoded(brief) + [10] + JSONLine.encoded(grade.outline) + [10]
+      self.write(String(decoding: entry, as: UTF8.self), to: path)
       try completion(grade)
     }
   }

@@ -6,6 +6,7 @@ import Judging
 import LessonContent
 import Lessons
 import Messages
+import Platform
 import Replay
 import TranscriptFormat
 import Tree
@@ -14,7 +15,7 @@ import Tree
 /// dry run can take seconds, so each verdict is stored in the state folder, keyed by the digests of
 /// the scenario and the program.
 package struct ScenarioVerdicts {
-  package struct Verdict {
+  package struct Verdict: Codable {
     package let kind: String
     package let text: Text
 
@@ -45,17 +46,15 @@ package struct ScenarioVerdicts {
     guard lesson.isScenario else { return nil }
     let digest: String = SHA256.hex(of: Engine.build + Content(lesson, in: loaded.files).digest)
     let path: String = "\(Self.folder)/\(digest.prefix(32)).json"
-    if let tree = Disk.read(path).text.flatMap({ try? Value(json: $0) }),
-      let kind = tree["kind"]?.string
-    {
-      return Verdict(kind: kind, text: Text(tree.text("en"), tree.text("zh-Hans")))
+    if let known: Verdict = (try? Disk.contents(of: path)).flatMap(JSONLine.decoded) {
+      return known
     }
     guard mayRun else { return nil }
     let result: ScenarioVerdict = ScenarioDryRun(lesson).verdict
     let verdict = Verdict(
       kind: result.kind, text: Text(result.text.english.inOneLine, result.text.chinese.inOneLine))
     Disk.makeFolder(Self.folder)
-    try? AtomicFile.write(verdict.tree.json(), to: path)
+    try? AtomicFile.write(JSONLine.encoded(verdict), to: path)
     return verdict
   }
 }

@@ -18,6 +18,13 @@ package struct UploadCheck {
   private static let limits = Limits(seconds: nil)
   private static let listedFailures: Int = 5
 
+  /// The worker sends the lessons or a problem first, and then any failures.
+  package enum Reply: Codable {
+    case lessons([String])
+    case problem(Text)
+    case failure(String)
+  }
+
   private(set) var lessons: [String] = []
   private(set) var warnings: [Text] = []
 
@@ -28,14 +35,13 @@ package struct UploadCheck {
     do {
       let loaded = try LoadedCourse(path)
       let ids: [String] = try loaded.course.present.map { try loaded.lesson($0.id).id }
-      ChildProcess.reply(["lessons": .array(ids.map(Value.string))])
+      ChildProcess.reply(Reply.lessons(ids))
     } catch let error as ExitError {
       let place: String =
         (error.location.path ?? path) + (error.location.line.map { ":\($0)" } ?? "")
       let text: Text = error.text ?? .none
-      ChildProcess.reply([
-        "problem": [.string("\(place): \(text.english)"), .string("\(place)：\(text.chinese)")]
-      ])
+      ChildProcess.reply(
+        Reply.problem(Text("\(place): \(text.english)", "\(place)：\(text.chinese)")))
       throw ExitError(status: 3)
     }
   }
@@ -48,17 +54,17 @@ package struct UploadCheck {
     let worker = try ChildProcess([
       "check", "--quick", "--upload", "--lang=en", folder + "/" + name,
     ])
-    var lines: [String] = []
+    var replies: [Reply] = []
     while worker.receive() {
-      while let line = worker.nextLine() { lines.append(line.replacing(folder + "/", with: "")) }
+      while let reply: Reply = worker.nextMessage() { replies.append(reply) }
     }
     let termination: Subprocess.Termination = worker.end(isKilled: false)
-    let reply: Value? = lines.first.flatMap { try? Value(json: $0) }
-    if let problem = reply?["problem"]?.array?.compactMap(\.string), problem.count == 2 {
-      throw TeacherDesk.Refusal(nil, problem[0], problem[1])
+    func shown(_ text: String) -> String { text.replacing(folder + "/", with: "") }
+    if case .problem(let problem)? = replies.first {
+      throw TeacherDesk.Refusal(nil, shown(problem.english), shown(problem.chinese))
     }
     let seconds: Int = Self.limits.seconds
-    guard let ids = reply?["lessons"]?.array,
+    guard case .lessons(let ids)? = replies.first,
       termination.signal == 0 || termination.exceededCPULimit
     else {
       throw TeacherDesk.Refusal(
@@ -67,16 +73,17 @@ package struct UploadCheck {
         "无法在 \(Self.memory >> 20) MiB 内存和 \(seconds) 秒 CPU 时间内读取 \(name)。请对它运行 kubestep check 查看详情。"
       )
     }
-    lessons = ids.compactMap(\.string)
+    lessons = ids
     if termination.exceededCPULimit {
       warnings.append(
         Text(
           "The check stopped after \(seconds) seconds of CPU time. Run kubestep check \(name) before you assign it.",
           "检查在用完 \(seconds) 秒 CPU 时间后中止。布置之前，请先运行 kubestep check \(name)。"))
     }
-    warnings += lines.compactMap { (try? Value(json: $0))?["failure"]?.string }.prefix(
-      Self.listedFailures
-    ).map {
+    let failures: [String] = replies.compactMap {
+      if case .failure(let text) = $0 { shown(text) } else { nil }
+    }
+    warnings += failures.prefix(Self.listedFailures).map {
       let failure = String($0.inOneLine.prefix(400))
       return Text("kubestep check fails: " + failure, "kubestep check 未通过：" + failure)
     }

@@ -4,7 +4,7 @@ import Tree
 
 /// A transcript's distinct inputs, classified by how suspicious it is for two students to share
 /// one. Each entry is a normalized input, a tab, and the step's ID.
-package struct InputProfile: Hashable, Sendable {
+package struct InputProfile: Hashable, Codable, Sendable {
   /// The limit on the entries of each kind, and on the characters of each input.
   static let limit: Int = 200
   /// A command counts as suggested if it was on the screen within this many inputs.

@@ -5,7 +5,7 @@ import Tree
 
 /// The part of a grade record that web pages and reports show. Its JSON form is `StudentGrade` in
 /// `types/tutor.d.ts`.
-package struct GradeSummary: Hashable, Sendable {
+package struct GradeSummary: Hashable, Codable, Sendable {
   let state: GradeRecord.State
   /// The final grade in thousandths of a percent; nil unless the state is `final`.
   let percent: Int?

@@ -12,7 +12,7 @@ import Scoring
 /// The extensions cover the number of attempts, work that can continue, decisions, uploads, and the
 /// sentences and rows of reports.
 package struct GradeRecord: Sendable {
-  package enum State: String, Sendable {
+  package enum State: String, Codable, Sendable {
     case notStarted = "not-started"
     case inProgress = "in-progress"
     /// An attempt has not been replayed yet.

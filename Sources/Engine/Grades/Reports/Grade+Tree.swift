@@ -76,9 +76,9 @@ extension Grade {
     return tree
   }
 
-  /// The JSON that a worker process sends to its parent: `tree`, plus the input profile, the
-  /// history, the dispute and both languages of each flag.
-  package var workerTree: Value {
+  /// The form that outlasts a release, in published results and in a `replay`: `tree`, plus the
+  /// input profile, the history, the dispute and both languages of each flag.
+  package var storedTree: Value {
     var tree: Value = tree
     tree["inputs"] = inputs.tree
     tree["history"] = history.tree
@@ -93,7 +93,7 @@ extension Grade {
     return tree
   }
 
-  /// Reads what `tree` or `workerTree` wrote.
+  /// Reads what `tree` or `storedTree` wrote.
   package init?(_ tree: Value) {
     let text = { (value: Value?) in value?.string ?? "" }
     let number = { (value: Value?) in value?.int.map { Int(clamping: $0) } }

@@ -245,6 +245,8 @@ let tutor: [Target] = layer(
     library("Scenarios", ["Console"]),
     tests("TimelineTests", ["Scenarios"]),
     tests("SnapshotsTests", ["Console"]),
+    tests("WhyTests", ["Scenarios"], data: ["Scenarios"]),
+    tests("JudgingTests", ["Judging"]),
     tests("ConsoleTests", ["Scenarios"], data: ["Scenarios"]),
     tests("LessonsTests", ["LessonProofs", "Mutations", "Scenarios"], data: ["Scenarios"]),
     tests("ReplayTests", ["Replay"]),

@@ -97,7 +97,9 @@ enum DockerArchive {
     in bytes: Bytes
   ) -> Result<[(image: DockerImage, tags: [String])], DockerArchiveError> {
     guard let archive = TarArchive(parsing: bytes) else {
-      return .failure(DockerArchiveError(text: "archive/tar: invalid tar header"))
+      // Go reads a whole header of 512 bytes before it looks at it.
+      let reason: String = bytes.count < 512 ? "unexpected EOF" : "archive/tar: invalid tar header"
+      return .failure(DockerArchiveError(text: reason))
     }
     // Docker unpacks the archive, so `./manifest.json` is the same member.
     func member(_ path: String) -> Bytes? {

@@ -20,7 +20,7 @@ expect.set_options(timeout=20_000)
 
 @pytest.fixture(scope="session")
 def kubestep():
-    return os.path.abspath(ROOT / os.environ.get("KUBESTEP", ".build/release/kubestep"))
+    return os.path.abspath(ROOT / os.environ.get("KUBESTEP", ".build/everyday/release/kubestep"))
 
 
 @pytest.fixture(scope="session", autouse=True)

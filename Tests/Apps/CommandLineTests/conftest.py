@@ -1,7 +1,8 @@
 import importlib
+import os
 
 import pytest
-from support import ROOT
+from support import ROOT, built
 
 
 @pytest.fixture(autouse=True)
@@ -29,3 +30,9 @@ def scheduler(tmp_path_factory):
         local_directory=str(tmp_path_factory.mktemp("dask")),
     ) as cluster:
         yield cluster.scheduler_address
+
+
+def pytest_configure(config):
+    """`make` builds both programs and sets KUBESTEP. Bare pytest does so here, once for all workers."""
+    if "KUBESTEP" not in os.environ:
+        os.environ["KUBESTEP"] = str(built("--product=kubestep-dev"))

@@ -19,7 +19,16 @@ DECODERS = [
     for path in ROOT.glob(f"Sources/*/{target}/**/*.swift")
 ]
 RELEASES = Path(__file__).resolve().parent / "Releases"
-KUBESTEP = os.path.abspath(os.environ.get("KUBESTEP", ROOT / ".build/release/kubestep"))
+FIXTURES = RELEASES.with_name("Fixtures")
+
+
+def built(*options):
+    """The program that `make run` uses, which is built first if it is out of date."""
+    folder = subprocess.check_output([ROOT / "scripts/build", "auto", *options], text=True).strip()
+    return ROOT / folder / "kubestep"
+
+
+KUBESTEP = os.path.abspath(os.environ.get("KUBESTEP") or built())
 DEVELOPMENT_COMMANDS = ["bench", "fuzz", "integrity", "oracle"]
 
 

@@ -118,7 +118,8 @@ def test_sample_class_with_gb18030_roster(kubestep: Installation) -> None:
     shutil.copytree(kubestep.manual / "transcripts", kubestep.home, dirs_exist_ok=True)
     roster = kubestep.home / "roster.csv"
     roster.write_text(roster.read_text("utf-8"), "gb18030")
-    rows = grade(kubestep, "generated-class.zip", "--assignment", "assignment.yaml", "--roster", "roster.csv")
+    options = ["--assignment", "assignment.yaml", "--roster", "roster.csv", "--encoding", "gb18030"]
+    rows = grade(kubestep, "generated-class.zip", *options)
     assert [(row["name"], row["passed"]) for row in rows if row["learner"] == "s03"] == [("示例学生03", True)]
 
 
@@ -131,7 +132,7 @@ def test_zip_names(kubestep: Installation, name: str, encoding: str) -> None:
     with zipfile.ZipFile(path, "w") as archive:
         archive.write(kubestep.manual / "transcripts/sandbox-shell.cast", placeholder)
     path.write_bytes(path.read_bytes().replace(placeholder.encode(), f"{name}.cast".encode(encoding)))
-    assert [row["file"] for row in grade(kubestep, "class.zip")] == [f"class.zip/{name}.cast"]
+    assert [row["file"] for row in grade(kubestep, "class.zip", "--encoding", encoding)] == [f"class.zip/{name}.cast"]
 
 
 @pytest.mark.cases("archive", "deb", "install", "clone")

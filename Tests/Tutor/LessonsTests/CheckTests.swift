@@ -54,34 +54,6 @@ import Testing
     #expect(proof.holds, "\(proof.text)")
   }
 
-  @Test(arguments: [
-    ("{container: web, matches: {}}", "container: expected KIND/NAME"),
-    ("{container: pod/a}", "missing required field matches or unchanged"),
-    ("{container: pod/a, init: some, matches: {}}", "init: expected true, false or any"),
-    ("{quota: dev, every: true, matches: {}}", "every: unknown field; expected one of quota, path"),
-    ("{object: pod/a, matches: {spec: {$all: 1}}}", "matches.spec.$all: unknown operator"),
-    ("{object: pod/a, matches: {$not: 1, kind: Pod}}", "either fields or operators"),
-    ("{object: pod/a, matches: {$atLeast: many}}", "expected a number or a quantity"),
-    ("{object: pod/a, matches: {$duration: 5}}", "expected a duration"),
-    ("{object: pod/a, matches: {$only: a}}", "expected a list or a mapping"),
-    ("{object: pod/a, matches: {}, unchanged: true}", "use either matches or unchanged"),
-    ("{object: pod/a, matches: {}, except: [.spec]}", "requires unchanged: true"),
-    ("{object: pod/a, unchanged: false}", "must be true"),
-    ("{permissions: ann, atMost: []}", "expected user/NAME"),
-    ("{permissions: user/ann}", "use one of exactly"),
-    ("{permissions: user/ann, exactly: [get pods at dev]}", "exactly[0]: expected VERBS RESOURCES"),
-    ("{ingress: app=web}", "use either exactly, or atLeast and atMost"),
-    ("{egress: app=web, atMost: [{ports: [53/udp]}]}", "ports[0]: expected a port"),
-    ("{routes: gateway/a, under: api, matches: {}}", "under: expected a URL path"),
-    ("{grantsOnlyTo: [ann]}", "grantsOnlyTo[0]: expected user/NAME"),
-    ("{request: web}", "expected a URL or HOST:PORT"),
-    ("{happened: [{matches: {}}]}", "expected one of created, changed, deleted"),
-  ])
-  func mistakesAreNamed(_ check: String, _ message: String) {
-    let proof = Self.proof("world: {nodes: 1}, solution: 'true', marks: [\(Self.mark(check))]")
-    #expect(proof.text.contains(message), "\(proof.text)")
-  }
-
   private static let guarded: String = """
     world: {nodes: 1}, before: kubectl create configmap a, solution: kubectl create configmap b, \
     marks: [\(mark("{object: cm/b}")), {guard: true, words: {en: Kept, zh-Hans: Kept}, when: [{object: cm/a}]}]

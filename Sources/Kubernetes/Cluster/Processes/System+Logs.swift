@@ -23,7 +23,10 @@ extension System {
 
   /// The lines after a position in a container's log, which moves past them. A running container's
   /// unfinished last line is left for later.
-  package mutating func log(at place: ProcessContext.Place, after seen: inout Int) -> [Process
+  /// - Parameter isVerbatim: true to add no newline to a stopped container's unfinished last line.
+  package mutating func log(
+    at place: ProcessContext.Place, after seen: inout Int, isVerbatim: Bool = false
+  ) -> [Process
     .Piece]
   {
     let world = world
@@ -35,9 +38,13 @@ extension System {
     guard case .number(let end) = position, end > start else { return [] }
     seen = end
     let answer = tape.perform(at: {
-      .pieces(
-        world.log(at: place)?.lines(after: start, upTo: end).map {
-          Process.Piece(stream: $0.stream, text: $0.text + "\n", at: $0.at)
+      guard let log = world.log(at: place) else { return .pieces(nil) }
+      let lines: [Process.Piece] = log.lines(after: start, upTo: end)
+      let wholeLines: Int = lines.count - (isVerbatim && end > log.wholeCount ? 1 : 0)
+      return .pieces(
+        lines.enumerated().map { index, line in
+          Process.Piece(
+            stream: line.stream, text: line.text + (index < wholeLines ? "\n" : ""), at: line.at)
         })
     })
     if case .pieces(let pieces?) = answer { return pieces }

@@ -74,7 +74,7 @@ struct DockerAttachment {
       guard docker.system.logRange(at: place).lowerBound <= seen else {
         throw docker.system.refuse(ContainerLog.limit)
       }
-      for line in docker.system.log(at: place, after: &seen) {
+      for line in docker.system.log(at: place, after: &seen, isVerbatim: true) {
         let isOutput = line.stream == .output || hasTerminal
         docker.system.write(
           line.text.bytes, to: isOutput ? docker.system.outputSink : docker.system.errorSink)

@@ -19,14 +19,15 @@ struct DockerLogsVerb: DockerVerb {
     let logOptions = try LogOptions(flags, now: docker.system.now())
     let place = docker.system.place(of: container)
     var seen: Int = 0
-    for line in logOptions.selectLines(docker.system.log(at: place, after: &seen)) {
+    for line in logOptions.selectLines(docker.system.log(at: place, after: &seen, isVerbatim: true))
+    {
       print(line, container, logOptions, &docker)
     }
     guard flags.bool("follow"), flags.string("until").isEmpty, container.isRunning else { return 0 }
     // A built-in server has no process to follow, so show its startup log and stop.
     guard let program = docker.system.mainProgram(of: place) else {
       try docker.system.awaitInitialization(at: place)
-      for line in docker.system.log(at: place, after: &seen) {
+      for line in docker.system.log(at: place, after: &seen, isVerbatim: true) {
         print(line, container, logOptions, &docker)
       }
       docker.system.stopFollowing()

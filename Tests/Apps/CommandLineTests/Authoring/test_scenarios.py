@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from class_client import WORK, assign, at, student
-from support import grade, repeats, run, verdict, write
+from support import FIXTURES, grade, repeats, run, verdict, write
 from web_client import Web
 
 TEXT = "## Do it\n\n<br>\n\nGo.\n<details><summary>Help</summary>\n\n```\ntouch flag\n```{{exec}}\n</details>\n"
@@ -246,7 +246,7 @@ def test_a_released_transcript_that_such_a_script_passed_is_held():
     # 0.8.0 did not simulate awk's split.
     script = """bad=$(echo a 0/1 | awk '{split($2,r,"/"); if (r[1]!=r[2]) print $1}'); [ -z "$bad" ]"""
     scenario(steps=[{"text": TEXT, "verify": script}])
-    path = Path(__file__).with_name("Fixtures") / "unchecked-script-0.8.0.cast"
+    path = FIXTURES / "unchecked-script-0.8.0.cast"
     [row] = grade(path, "--lessons", "lab")
     assert (*verdict(row), row["recordedScore"]) == ("unverified", 0, 4, False, 4)
 

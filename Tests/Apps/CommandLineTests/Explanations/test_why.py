@@ -16,35 +16,6 @@ def answer(*lines, language="en"):
     return json.loads(run("sandbox", "--json", "--lang", language, *words).stdout.splitlines()[-1])["out"]
 
 
-def test_the_last_failure_comes_before_what_is_wrong():
-    assert re.match("Cause: .*nowhere", answer(BROKEN, "sleep 30", "kubectl run p --image=nginx -n nowhere", "why"))
-
-
-def test_what_is_wrong_comes_before_the_latest_change():
-    assert re.match("Cause: .*POSTGRES_PASSWORD", answer(BROKEN, "sleep 30", "kubectl create configmap c", "why"))
-
-
-def test_a_mistyped_read_is_forgotten_after_the_next_line():
-    assert "POSTGRES_PASSWORD" in answer(BROKEN, "sleep 30", "kubectl get pod stroe", "kubectl get pods", "why")
-
-
-@pytest.mark.parametrize("later", ["kubectl create namespace nowhere", "undo"])
-def test_a_failure_is_forgotten_after_a_change(later):
-    assert "Cause" not in answer("kubectl create configmap c", "kubectl run p --image=nginx -n nowhere", later, "why")
-
-
-def test_a_healthy_object_points_to_the_broken_one():
-    text = answer(BROKEN, "kubectl run fine --image=nginx", "sleep 30", "why pod/fine")
-    assert text.startswith("No problem found with pod/fine.")
-    assert re.search(r"^Also: .*POSTGRES_PASSWORD.*\(why\)", text, re.MULTILINE)
-
-
-def test_a_healthy_object_takes_the_failure_that_involves_it():
-    lines = ["docker run -d --name site nginx", "docker run -d --name other redis", "curl localhost"]
-    assert re.match("Cause: .*not published", answer(*lines, "why site"))
-    assert answer(*lines, "why other").startswith("No problem found")
-
-
 @pytest.mark.parametrize(("language", "label"), [("en", "Cause: "), ("zh-Hans", "原因：")])
 def test_the_answer_fits_a_small_terminal(language, label):
     child = terminal("sandbox", "--lang", language)

@@ -11,7 +11,7 @@ import pytest
 from support import SOLUTION, author, read, write
 from support import run as kubestep
 
-HERE = Path(__file__).resolve().parent
+HERE = Path(__file__).resolve().parents[1]
 EXAMPLE = HERE.parents[2] / "transcripts/grade_with_dask.py"
 HAND_INS = HERE / "Releases/0.4.0/hand-ins"
 KUBESTEP = Path(os.environ["KUBESTEP"]).resolve()

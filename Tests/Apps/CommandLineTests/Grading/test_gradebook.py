@@ -137,7 +137,7 @@ def test_moodle_gets_grades_with_feedback_and_keeps_what_the_teacher_entered():
 def test_only_the_grade_changes(encoding, template):
     hand_in(folder(1, "Participant"), 30001, SOLUTION)
     expected = template.format("50,00" if "50,00" in template else "50.00")
-    assert fill(template.format("").encode(encoding))[0] == expected.encode(encoding)
+    assert fill(template.format("").encode(encoding), "--encoding", encoding)[0] == expected.encode(encoding)
 
 
 def test_a_roster_links_typed_ids_to_the_worksheet():
@@ -245,9 +245,9 @@ def test_refusals(content, words, message):
 @pytest.mark.parametrize(
     ("names", "encoding", "words"),
     [
-        (["Max Müller", "Jörg Schäfer"], "cp1252", []),
-        (["José García", "Conceição O’Neil", "JÄÄSKELÄINEN Å"], "cp1252", []),
-        (["张伟", "王玥", "李喆 Ann"], "gb18030", []),
+        (["Max Müller", "Jörg Schäfer"], "cp1252", ["--encoding", "windows-1252"]),
+        (["José García", "Conceição O’Neil", "JÄÄSKELÄINEN Å"], "cp1252", ["--encoding", "windows-1252"]),
+        (["张伟", "王玥", "李喆 Ann"], "gb18030", ["--encoding", "gb18030"]),
         (["Иван Петров"], "cp1251", ["--encoding", "windows-1251"]),
     ],
 )
@@ -255,6 +255,9 @@ def test_roster_encodings(names, encoding, words):
     Path("in").mkdir()
     Path("r.csv").write_bytes(("id;name\n" + "".join(f"{n};{name}\n" for n, name in enumerate(names))).encode(encoding))
     assert [row["name"] for row in grade("in", "--roster", "r.csv", *words)] == names
+    refusal = run("grade", "in", "--roster", "r.csv")
+    assert refusal.returncode == 2
+    assert all(part in refusal.stderr for part in ("r.csv", "line 2", "save the file as UTF-8", "--encoding gb18030"))
 
 
 def test_submitters_and_extra_attempts():

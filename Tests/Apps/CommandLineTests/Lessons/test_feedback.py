@@ -6,10 +6,23 @@ from pathlib import Path
 
 import pexpect
 import pytest
-from support import MINE, SOLUTION, author, edit_yaml, grade, learn, repeats, run, start_pod, terminal, verdict, write
+from support import (
+    FIXTURES,
+    MINE,
+    SOLUTION,
+    author,
+    edit_yaml,
+    grade,
+    learn,
+    repeats,
+    run,
+    start_pod,
+    terminal,
+    verdict,
+    write,
+)
 
 LESSON = "mine/demo/lesson.yaml"
-FIXTURES = Path(__file__).with_name("Fixtures")
 ONE = {"object": "pod/one"}
 WEB = {"object": "deploy/web"}
 

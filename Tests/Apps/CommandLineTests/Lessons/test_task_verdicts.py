@@ -1,12 +1,11 @@
 """What a task's cluster offers, what its checks read, and how the report explains the result."""
 
-from pathlib import Path
 
 import pytest
 import yaml
-from support import run, write
+from support import FIXTURES, run, write
 
-ATTEMPTS = yaml.safe_load((Path(__file__).with_name("Fixtures") / "attempts.yaml").read_text())
+ATTEMPTS = yaml.safe_load((FIXTURES / "attempts.yaml").read_text())
 LOOKUP = "kubectl run t --rm -i --restart=Never --image=busybox:1.36 -- wget -qO- shop"
 
 

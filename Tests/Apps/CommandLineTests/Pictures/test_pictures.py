@@ -1,4 +1,4 @@
-"""A lesson's `picture` fields. The Cases/picture-*.yaml files test what each word draws."""
+"""A lesson's `picture` fields. The files in Cases/Pictures test what each word draws."""
 
 import json
 

@@ -74,7 +74,7 @@ def test_the_bank_imports_again_with_the_same_answers(language, topics):
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "gbk"])
 def test_a_bad_question_is_named_and_the_rest_load(encoding):
     Path("bank.txt").write_bytes(BANK.replace("\n", "\r\n").encode(encoding))
-    result = run("quiz", "--import", "bank.txt", "--export", "json")
+    result = run("quiz", "--import", "bank.txt", "--export", "json", "--encoding", "gbk")
     assert "bank.txt: line 5: skipped: an essay" in result.stderr
     texts = [question["question"] for question in json.loads(result.stdout)["questions"]]
     assert texts == ["哪条命令列出容器？", "How many CPUs are 500m?"]

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 import pexpect
 import pytest
-from support import KUBESTEP, MINE, SOLUTION, author, edit_yaml, grade, read, run, terminal, verdict, write
+from support import FIXTURES, KUBESTEP, MINE, SOLUTION, author, edit_yaml, grade, read, run, terminal, verdict, write
 from web_client import Web, text
 
 MARKER = "Zq7marked7Qz"
@@ -218,5 +218,5 @@ def author_with_image():
 def test_a_transcript_of_0_10_keeps_the_files_that_its_world_had():
     """Its task is solved only if the image has `prod.tfvars`, and lacks `id_rsa`."""
     author_with_image()
-    [row] = grade(Path(__file__).with_name("Fixtures") / "world-folder-0.10.0.cast", *MINE)
+    [row] = grade(FIXTURES / "world-folder-0.10.0.cast", *MINE)
     assert verdict(row) == ("verified", 4, 4, True)

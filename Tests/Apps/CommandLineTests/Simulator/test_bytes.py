@@ -15,13 +15,25 @@ from support import KUBESTEP
 
 def sandbox(*lines, options=()):
     commands = [word for line in lines for word in ("-c", line)]
-    result = subprocess.run([KUBESTEP, "sandbox", *options, *commands], stdin=subprocess.DEVNULL, capture_output=True, check=False)
+    result = subprocess.run(
+        [KUBESTEP, "sandbox", *options, *commands], stdin=subprocess.DEVNULL, capture_output=True, check=False
+    )
     return (result.stdout + result.stderr).decode(errors="replace")
 
 
 def sample(seed):
     chooser = random.Random(seed)
-    parts = [b"\0", b"\n", b"\r\n", b"\xff", b"\xef\xbb\xbf", "你".encode(), "你".encode()[:2], "\U0010ffe4".encode(), b"\x1f\x8b"]
+    parts = [
+        b"\0",
+        b"\n",
+        b"\r\n",
+        b"\xff",
+        b"\xef\xbb\xbf",
+        "你".encode(),
+        "你".encode()[:2],
+        "\U0010ffe4".encode(),
+        b"\x1f\x8b",
+    ]
     return b"".join(chooser.choice([*parts, chooser.randbytes(9)]) for _ in range(chooser.randint(5, 80)))
 
 
@@ -32,6 +44,7 @@ SETUP = [
     "kubectl create secret generic s --from-file=data",
     "kubectl create configmap m --from-file=data",
     f"kubectl run p --image=nginx:1.27 --overrides='{POD}'",
+    "docker run --rm -i -v vol:/v alpine:3.20 sh -c 'cat > /v/x' < data",
 ]
 # Each prints the file `data` after a round trip.
 ROUTES = [
@@ -40,7 +53,7 @@ ROUTES = [
     "head -c 7 data > parts; tail -c +8 data >> parts; cat parts",
     "split -b 5 data piece; cat piece*",
     "base64 data | base64 -d",
-    "tr a-z A-Z < /dev/null; dd if=data status=none",
+    "dd if=data status=none",
     "gzip -c data | gunzip",
     "tar czf a.tgz data; mkdir out; tar xzf a.tgz -C out; cat out/data",
     "kubectl get secret s -o jsonpath={.data.data} | base64 -d",
@@ -48,9 +61,14 @@ ROUTES = [
     "kubectl exec p -- curl -s localhost/data",
     "kubectl exec -i p -- cat < data",
     "kubectl cp data p:/tmp/sent; kubectl cp p:/tmp/sent back > /dev/null 2>&1; cat back",
-    "docker run --rm -i -v v:/v alpine:3.20 sh -c 'cat > /v/x' < data > /dev/null 2>&1; docker run --rm -v v:/v alpine:3.20 cat /v/x",
+    "docker run --rm -v vol:/v alpine:3.20 cat /v/x",
 ]
-LENGTHS = ["wc -c < data", "stat -c %s data", "ls -l data | awk '{print $5}'", "kubectl exec p -- stat -L -c %s /s/data"]
+LENGTHS = [
+    "wc -c < data",
+    "stat -c %s data",
+    "ls -l data | awk '{print $5}'",
+    "kubectl exec p -- stat -L -c %s /s/data",
+]
 
 
 @pytest.mark.parametrize("seed", range(4))
@@ -65,7 +83,9 @@ def test_any_bytes_survive_every_tool_and_a_transcript(seed):
     assert [line for line in expected if line not in screen] == [], screen
     assert Path("copy").read_bytes() == data
     Path("data").unlink()
-    replay = subprocess.run([KUBESTEP, "grade", "run.cast", "--detail"], stdin=subprocess.DEVNULL, capture_output=True, check=False)
+    replay = subprocess.run(
+        [KUBESTEP, "grade", "run.cast", "--detail"], stdin=subprocess.DEVNULL, capture_output=True, check=False
+    )
     assert replay.returncode == 0, replay
 
 
@@ -92,13 +112,16 @@ LONG = "site/" + "a" * 60 + "/" + "页" * 30 + ".txt"
 
 def test_saved_archives_open_with_the_real_programs():
     sandbox(
-        f"mkdir -p {Path(LONG).parent}; echo hello > {LONG}; ln -s {LONG[5:]} site/link; tar czf site.tgz site",
+        f"mkdir -p {Path(LONG).parent}; echo hello > {LONG}; ln -s {LONG[5:]} site/link",
+        "tar czf site.tgz site",
         "seq 1000 > numbers; gzip numbers; helm create web; helm package web",
         *(f"save {name}" for name in ("site.tgz", "numbers.gz", "web-0.1.0.tgz")),
     )
     subprocess.run(["tar", "xzf", "site.tgz"], check=True)
     assert Path("site/link").read_text() == "hello\n"
-    assert subprocess.check_output(["gzip", "-dc", "numbers.gz"]).split() == [b"%d" % number for number in range(1, 1001)]
+    assert subprocess.check_output(["gzip", "-dc", "numbers.gz"]).split() == [
+        b"%d" % number for number in range(1, 1001)
+    ]
     assert b"web/Chart.yaml" in subprocess.check_output(["tar", "tzf", "web-0.1.0.tgz"]).split()
 
 

@@ -1,6 +1,6 @@
 """Sandbox sessions whose expected results come from the real system's documentation or source.
 
-Each file in Cases/ is a list of cases with `id`, `source`, `steps` and optionally `world`, `kubernetes` and `files`.
+Each file below Cases/ is a list of cases with `id`, `source`, `steps` and optionally `world`, `kubernetes` and `files`.
 A slow one has `full: true`, which leaves it to `make test-full`. Every file keeps a case without it.
 A step is a line, or a mapping with `run` and any of these keys:
 
@@ -24,7 +24,7 @@ from support import run
 
 CASES = [
     pytest.param(case, id=f"{path.stem}/{case['id']}", marks=pytest.mark.full if case.get("full") else [])
-    for path in sorted(Path(__file__).with_name("Cases").glob("*.yaml"))
+    for path in sorted(Path(__file__).parents[1].glob("Cases/*/*.yaml"))
     for case in yaml.load(path.read_text(), yaml.CSafeLoader)
 ]
 

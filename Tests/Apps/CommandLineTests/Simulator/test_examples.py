@@ -5,7 +5,7 @@ from pathlib import Path
 
 from support import run
 
-NAMES = (Path(__file__).parents[2] / "Fixtures/examples.txt").read_text().split()
+NAMES = (Path(__file__).parents[3] / "Fixtures/examples.txt").read_text().split()
 NAMESPACES = (
     "constraints-cpu-example constraints-mem-example cpu-example development dra-tutorial mem-example "
     "pod-resources-example qos-example"

@@ -1,4 +1,4 @@
-"""Large folders of the real disk give the whole result, or fail with the limit. See also Cases/limits.yaml."""
+"""Large folders of the real disk give the whole result, or fail with the limit. See also Cases/Shell/limits.yaml."""
 
 import gzip
 import json

@@ -1,10 +1,9 @@
 """A person decides whether a long wait continues, a script gets a notice, and a replay stops at the same point."""
 
-from pathlib import Path
 
 import pexpect
 import pytest
-from support import MINE, author, grade, learn, read, repeats, run, start_pod, terminal, verdict, write
+from support import FIXTURES, MINE, author, grade, learn, read, repeats, run, start_pod, terminal, verdict, write
 
 PASSED = ("verified", 4, 4, True)
 
@@ -59,13 +58,13 @@ def test_typed_ahead_lines_are_not_the_reply():
 def test_loops_of_release_0_8_keep_their_grade(kind):
     """Each fixture solves its task only if the loop has stopped at the recorded second or iteration."""
     author("one summary")
-    assert verdict(grade(Path(__file__).with_name("Fixtures") / f"{kind}-loop-0.8.0.cast", *MINE)[0]) == PASSED
+    assert verdict(grade(FIXTURES / f"{kind}-loop-0.8.0.cast", *MINE)[0]) == PASSED
 
 
 @pytest.mark.slow
 def test_a_loop_that_only_release_0_8_exhausted_is_held():
     author("one summary")
-    [row] = grade(Path(__file__).with_name("Fixtures") / "exhausted-loop-0.8.0.cast", *MINE)
+    [row] = grade(FIXTURES / "exhausted-loop-0.8.0.cast", *MINE)
     assert (row["status"], row["recordedScore"], row["grade"]["state"]) == ("unverified", 4, "held")
 
 

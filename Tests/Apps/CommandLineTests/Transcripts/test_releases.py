@@ -12,9 +12,21 @@ import yaml
 from cast import Cast
 from record_release import store
 from release_files import covered_parts, digest, files_in, files_of, identical_files, numbers, restore, versions
-from support import KUBESTEP, RELEASES, ROOT, copy_course, edit_yaml, grade, read, run, terminal, verdict, write
+from support import (
+    FIXTURES,
+    KUBESTEP,
+    RELEASES,
+    ROOT,
+    copy_course,
+    edit_yaml,
+    grade,
+    read,
+    run,
+    terminal,
+    verdict,
+    write,
+)
 
-FIXTURES = Path(__file__).with_name("Fixtures")
 REVIEW = "state/kubestep/progress/learner/review.json"
 VERSIONS = versions()
 FILES = {version: files_of(version) for version in VERSIONS}

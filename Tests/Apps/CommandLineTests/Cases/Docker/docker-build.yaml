@@ -278,6 +278,6 @@
     - {run: "docker images --format '{{.Repository}}:{{.Tag}}' -f 'reference=s*:2'", out: '\Ashop:2\n\Z'}
     - {run: "docker images --format '{{.Tag}}' -f since=shop:1 'sh*'", out: '\A2\n\Z'}
     - {run: docker images -f size=1, err: invalid filter 'size', exit: 1}
-    - {run: docker save shop | gzip > shop.tgz; docker load -i shop.tgz, notes: gzip compression, out: ['image: shop:1', 'image: shop:2'], lacks: other}
+    - {run: docker save shop | gzip > shop.tgz; docker load -i shop.tgz, out: ['image: shop:1', 'image: shop:2'], lacks: other}
     - {run: docker rmi -f absent, err: No such image, exit: 0}
     - {run: docker pull Nginx, err: 'repository name \(library/Nginx\) must be lowercase', exit: 1}

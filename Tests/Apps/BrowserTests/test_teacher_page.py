@@ -205,6 +205,14 @@ def test_a_roster_is_previewed_listed_and_removed(page, url, file):
     assert not stored.exists()
 
 
+def test_a_roster_is_uploaded_in_the_chosen_encoding(page, url):
+    page.goto(url + "#roster")
+    page.get_by_label("File encoding").select_option("windows-1252")
+    page.set_input_files("[type=file]", {"name": "a.csv", "mimeType": "text/csv", "buffer": b"id,name\ns01,J\xf6rg\n"})
+    confirm(page, "Save the roster")
+    expect(page.locator("#members td").first).to_have_text("Jörg")
+
+
 def test_a_logged_time_has_the_offset_of_its_season(kubestep, tmp_path, file, page, monkeypatch):
     monkeypatch.setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3")
     year = datetime.now(timezone.utc).year - 1

@@ -69,4 +69,13 @@ def test_lesson_text_in_gbk_names_the_cause():
     result = run("learn", "demo")
     assert result.returncode == 3
     assert "zh-Hans.md:1" in result.stderr
-    assert "UTF-8" in result.stderr
+    assert "UTF-8" in result.stderr and "--encoding gb18030" in result.stderr
+    assert "两个副本" in run("learn", "demo", "--lang", "zh-Hans", "--encoding", "gb18030").stdout
+    assert run("check", "demo", "--quick", "--encoding", "gb18030").returncode == 0
+
+
+def test_a_question_file_is_never_read_in_a_guessed_encoding():
+    Path("q.gift").write_bytes("// Pods\n::a:: Was enthält ein Pod? {=Behälter}\n".encode("cp1252"))
+    assert "q.gift:2: this line is not UTF-8" in run("quiz", "--import", "q.gift").stderr
+    result = run("quiz", "--import", "q.gift", "--encoding", "windows-1252", lines=["Behälter"])
+    assert "Was enthält ein Pod?" in result.stdout and result.returncode == 0

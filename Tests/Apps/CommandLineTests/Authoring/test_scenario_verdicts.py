@@ -143,7 +143,7 @@ def test_learn_uses_the_cached_verdict():
     scenario()
     assert "Dry run of this scenario: works" in learn()
     (cached,) = Path("state/kubestep/verdicts").iterdir()
-    cached.write_text(cached.read_text().replace('"en":"works', '"en":"as cached'))
+    cached.write_text(cached.read_text().replace('"english":"works', '"english":"as cached'))
     assert "Dry run of this scenario: as cached" in learn()
 
 

@@ -54,6 +54,18 @@ def test_the_limits_of_a_zip(name, size, count, error):
     assert result.returncode == 2 and "a.zip: " in result.stderr and error in result.stderr
 
 
+def test_an_uploaded_zip_is_stored_in_utf8():
+    with Teacher() as teacher:
+        translated(en="Behälter")
+        page = Path("own/en.md")
+        text = page.read_text()
+        page.write_bytes(text.encode("cp1252"))
+        data = base64.b64encode(Path(shutil.make_archive("own", "zip", "own")).read_bytes()).decode()
+        assert "not UTF-8" in teacher.ask("lessons", name="own.zip", base64=data)["problem"]["message"]
+        teacher.change("lessons", name="own.zip", base64=data, encoding="windows-1252")
+    assert zipfile.ZipFile("assignments/own.zip").read("en.md").decode() == text
+
+
 def test_an_uploaded_zip_is_assigned_and_replaced():
     def upload():
         data = Path(shutil.make_archive("own", "zip", "own")).read_bytes()

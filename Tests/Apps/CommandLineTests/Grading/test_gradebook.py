@@ -228,7 +228,7 @@ def test_only_one_canvas_assignment_is_written():
         (HEADER + row(1), ["--output", "in/a.cast"], "would overwrite an input"),
         (HEADER + row(1), ["--format", "csv"], "cannot be combined"),
         (HEADER + row(1), ["--encoding", "klingon"], "unknown encoding"),
-        ("id,name\n1,Иван Петров\n".encode("cp1251"), [], "sheet.csv:2: the file is not UTF-8"),
+        ("id,name\n1,Иван Петров\n".encode("cp1251"), [], "sheet.csv:2: this line is not UTF-8"),
         ("id\n" + "a\n" * 100_000, [], "more than 100000 rows"),
         ("id" + "," * 5_000, [], "more than 5000 columns"),
         ("id\n" + "a" * 1_001, [], "longer than 1000 bytes"),
@@ -257,7 +257,7 @@ def test_roster_encodings(names, encoding, words):
     assert [row["name"] for row in grade("in", "--roster", "r.csv", *words)] == names
     refusal = run("grade", "in", "--roster", "r.csv")
     assert refusal.returncode == 2
-    assert all(part in refusal.stderr for part in ("r.csv", "line 2", "save the file as UTF-8", "--encoding gb18030"))
+    assert all(part in refusal.stderr for part in ("r.csv:2:", "save the file as UTF-8", "--encoding gb18030"))
 
 
 def test_submitters_and_extra_attempts():

@@ -234,6 +234,21 @@ def test_a_roster_names_students_and_grants_standing_time():
         assert card(web)["due"] == due
 
 
+def test_no_assignment_starts_until_the_roster_can_be_read():
+    assign(quiz=QUIZ)
+    roster = "学号,姓名\ns1,王伟\n"
+    Path("assignments/class-roster.csv").write_bytes(roster.encode("gb18030"))
+    assert "--encoding gb18030" in run("gradebook", ".").stderr
+    with Teacher() as teacher:
+        assert "class-roster.csv" in json.dumps(teacher.ask("assignments")["assignments"][0]["problem"])
+        assert "Line 1" in teacher.ask("roster", base64=encoded(roster, "gb18030"))["problem"]["message"]
+        teacher.change("roster", base64=encoded(roster, "gb18030"), encoding="gb18030")
+        assert teacher.ask("assignments")["assignments"][0]["problem"] is None
+    assert Path("assignments/class-roster.csv").read_text() == roster
+    Path("assignments/class-roster.csv").write_bytes(roster.replace("王伟", "李娜").encode("gb18030"))
+    assert "李娜" in run("gradebook", ".", "--encoding", "gb18030", "--format=csv").stdout
+
+
 def test_archiving_and_copying_lose_nothing():
     assign(quiz=QUIZ, accommodations=[{"learner": "s2", "attempts": 3}])
     with Teacher() as teacher, student("s1") as web, student("s2") as other:

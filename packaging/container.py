@@ -16,10 +16,12 @@ EDITOR = Path("/usr/bin/vim.tiny")
 VIMRC = b"set nocompatible backspace=indent,eol,start expandtab tabstop=2 shiftwidth=2 showmode ttimeoutlen=100\n"
 GCONV = f"usr/lib/{MACHINE}-linux-gnu/gconv"
 # The encodings of rosters and of file names in zip archives, and the glibc modules that convert them.
-ENCODINGS = {"GB18030": "GB18030", "WINDOWS-1252": "CP1252", "WINDOWS-1251": "CP1251", "WINDOWS-1250": "CP1250", "CP437": "IBM437"}
-ENCODINGS |= {"BIG5": "BIG5", "CP932": "CP932", "CP949": "UHC"}
+ENCODINGS = {f"WINDOWS-{page}": f"CP{page}" for page in (1250, 1251, 1252)}
+ENCODINGS |= {"GB18030": "GB18030", "BIG5": "BIG5", "CP932": "CP932", "CP949": "UHC", "CP437": "IBM437"}
 # One module converts both byte orders.
-UTF_16 = "".join(f"module {name}// INTERNAL UTF-16 1\nmodule INTERNAL {name}// UTF-16 1\n" for name in ("UTF-16LE", "UTF-16BE"))
+UTF_16 = "".join(
+    f"module {name}// INTERNAL UTF-16 1\nmodule INTERNAL {name}// UTF-16 1\n" for name in ("UTF-16LE", "UTF-16BE")
+)
 
 
 def system_files(binary: Path) -> Files:

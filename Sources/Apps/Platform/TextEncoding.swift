@@ -84,10 +84,12 @@ package struct TextEncoding: Equatable, Sendable {
 
   /// The text without its byte order mark.
   ///
-  /// - Parameter allowsCutEnd: true to drop an incomplete last character, as an interrupted write
-  ///   leaves.
+  /// - Parameter allowsCutEnd: true to drop what an interrupted write leaves at the end: an
+  ///   incomplete character, and the zeros of a block that never reached the disk.
   package func decode(_ bytes: Bytes, allowsCutEnd: Bool = false) throws(Mismatch) -> String {
-    let (output, error) = Self.convert(bytes.dropFirst(mark.count), from: name, to: "UTF-8")
+    var input: ArraySlice<UInt8> = bytes.dropFirst(mark.count)
+    while allowsCutEnd, self == .utf8, input.last == 0 { input.removeLast() }
+    let (output, error) = Self.convert(input, from: name, to: "UTF-8")
     // No text has a NUL, but UTF-16 without its mark would otherwise pass as UTF-8.
     let end: Int =
       output.withUnsafeBytes {

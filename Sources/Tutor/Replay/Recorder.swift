@@ -224,7 +224,7 @@ extension LineRecord {
     let all = session.items
     items = tally.changes(all)
     missedGuess = session.asLesson?.missedGuess
-    missedMarks = (session.asExam?.reportedMisses ?? [])
+    missedMarks = session.asExam?.reportedMisses ?? []
     isComplete = !all.isEmpty && session.isComplete
     isFinished = !all.isEmpty && session.isFinished
   }

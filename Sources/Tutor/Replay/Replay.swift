@@ -108,7 +108,7 @@ package struct Replay: Sendable {
       stepIDs[played - lines.startIndex].flatMap { session.asLesson?.skipAhead(to: $0) } ?? true
     // A quiz that has closed a question early waits for the recording.
     let isAhead: Bool = closedQuestions.map { session.items.closedIDs.count > $0.count } ?? false
-    let viewed = (session.asLesson?.viewedSolutions ?? [])
+    let viewed = session.asLesson?.viewedSolutions ?? []
     let wasFinished = session.isFinished
     let step = session.asLesson?.stepID
     let clusterSeconds: Int? = session.asExam?.examStatus?.clusterSeconds
@@ -127,7 +127,7 @@ package struct Replay: Sendable {
     played += 1
     screen = record.isAbandoned ? line.screen : screen + text
     let isWithheld: Bool = session.sessionSettings.withholdsSolutions
-    for step in (session.asLesson?.viewedSolutions ?? [])
+    for step in session.asLesson?.viewedSolutions ?? []
     where !isWithheld && !viewed.contains(step) {
       viewedSolutions.append((step, played))
     }

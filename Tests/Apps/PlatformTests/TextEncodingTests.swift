@@ -33,6 +33,7 @@ import Testing
     #expect(decoded([0x61, 0xE5, 0xBC]) == "line 1")
     #expect(decoded([0x61, 0xE5, 0xBC], allowsCutEnd: true) == "a")
     #expect(decoded([0xFF, 0xFE, 0x61, 0, 0x20], allowsCutEnd: true) == "a")
+    #expect(decoded([0x61, 0xE5, 0, 0], allowsCutEnd: true) == "a")
     #expect(decoded([0xE5, 0xBC, 0x61], allowsCutEnd: true) == "line 1")
   }
 }

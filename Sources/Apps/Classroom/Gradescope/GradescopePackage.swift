@@ -59,7 +59,8 @@ package struct GradescopePackage {
     }
     var size: Int = 0
     for (name, source) in files {
-      let bytes: [UInt8] = try Disk.bytes(source, limit: Self.sizeLimit)
+      let bytes: [UInt8] = TextFile.converted(
+        try Disk.bytes(source, limit: Self.sizeLimit), at: name, declared: .declared)
       size += bytes.count
       guard size <= Self.sizeLimit else {
         throw ExitError(path: source, Text("the package would exceed 512 MiB", "评分包将超过 512 MiB"))

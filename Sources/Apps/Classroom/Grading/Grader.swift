@@ -168,7 +168,7 @@ package struct Grader {
     grade.items = Mistakes(transcript, lessons: lessons, replayedItems: changedItems).recounting(
       last.items)
     grade.help = transcript.freeHelp(lessons: lessons)
-    let mispredicted: [String] = (last.replay.session.asLesson?.mispredictedSteps ?? [])
+    let mispredicted: [String] = last.replay.session.asLesson?.mispredictedSteps ?? []
     for index in grade.items.indices {
       grade.items[index].isMispredicted = mispredicted.contains(grade.items[index].id)
     }

@@ -20,13 +20,13 @@ extension StepOutline {
       addTitles(of: (try? factory.loadedCourse().lesson(start.lesson)) ?? played)
       // `viewedSolutions` leaves out the tasks that are worth no points.
       let shown: [StepResult] =
-        start.settings.withholdsSolutions ? [] : (session.asLesson?.stepResults ?? [])
+        start.settings.withholdsSolutions ? [] : session.asLesson?.stepResults ?? []
       solutions += shown.filter { $0.kind == .task && $0.sawSolution && $0.possible == 0 }.map(\.id)
       wrongPredictions += (session.asLesson?.stepResults ?? []).filter(\.isWrongPrediction).map(
         \.id)
       if !session.isFinished { stoppedAt = session.asLesson?.stepID }
     } else if !(session.asExam?.tasks ?? []).isEmpty {
-      for task in (session.asExam?.tasks ?? []) { titles[task.id] = task.title }
+      for task in session.asExam?.tasks ?? [] { titles[task.id] = task.title }
     } else {
       if !session.isFinished { stoppedAt = result.items.first { $0.outcome == .open }?.id }
       guard result.edition.revision == nil, let practice = result.edition.practice else { return }

@@ -99,11 +99,4 @@ struct LineCount {
     return ["-n", first.hasPrefix("-") ? String(first.dropFirst()) : first]
       + arguments.dropFirst()
   }
-
-  /// Splits text into lines that keep their newlines. The last line may have none.
-  static func pieces(_ text: String) -> [String] {
-    let parts = Lines.parts(text)
-    let whole = parts.dropLast().map { $0 + "\n" }
-    return parts.last == "" ? whole : whole + [parts.last ?? ""]
-  }
 }

@@ -240,7 +240,8 @@ def test_no_assignment_starts_until_the_roster_can_be_read():
     Path("assignments/class-roster.csv").write_bytes(roster.encode("gb18030"))
     assert "--encoding gb18030" in run("gradebook", ".").stderr
     with Teacher() as teacher:
-        assert "class-roster.csv" in json.dumps(teacher.ask("assignments")["assignments"][0]["problem"])
+        listing = teacher.ask("assignments")
+        assert listing["assignments"] == [] and "class-roster.csv" in json.dumps(listing)
         assert "Line 1" in teacher.ask("roster", base64=encoded(roster, "gb18030"))["problem"]["message"]
         teacher.change("roster", base64=encoded(roster, "gb18030"), encoding="gb18030")
         assert teacher.ask("assignments")["assignments"][0]["problem"] is None

@@ -122,7 +122,8 @@ package struct TextEncoding: Equatable, Sendable {
           .assumingMemoryBound(to: CChar.self)
         var destination = UnsafeMutableRawPointer(buffer.baseAddress)?
           .assumingMemoryBound(to: CChar.self)
-        var (inputLeft, outputLeft): (Int, Int) = (input.count, buffer.count)
+        var inputLeft: Int = input.count
+        var outputLeft: Int = buffer.count
         if iconv(converter, &source, &inputLeft, &destination, &outputLeft) == -1 { error = .last }
         count = buffer.count - outputLeft
       }

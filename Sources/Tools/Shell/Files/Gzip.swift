@@ -42,7 +42,8 @@ struct Gzip: Command {
         status = 2
         continue
       }
-      let target = unpacks ? source.dropLast(3) + (isTarball ? "tar" : "") : source + ".gz"
+      let plainName: String = source.dropLast(3) + (isTarball ? "tar" : "")
+      let target = unpacks ? plainName : source + ".gz"
       if let problem = system.writeFile(target, result) {
         throw .exit(1, "\(name): \(target): \(problem.text)")
       }

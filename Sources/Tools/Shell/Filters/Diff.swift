@@ -15,7 +15,8 @@ struct Diff: Command {
     }
     let texts = try FilterInput(options.operands, input: input, of: name, &system)
     guard !texts.hasFailed else { return 2 }
-    let (first, second): (Bytes, Bytes) = (texts.all[0].bytes, texts.all[1].bytes)
+    let first: Bytes = texts.all[0].bytes
+    let second: Bytes = texts.all[1].bytes
     if first == second { return 0 }
     let names = options.operands
     // GNU diff looks for a NUL in the first block of each file.

@@ -390,7 +390,7 @@ def test_a_build_gets_the_ignored_files_that_it_names(steps, name):
         write(path, "built")
     write("Dockerfile", f"FROM alpine\nWORKDIR /a\n{steps}\n")
     lines = [f"docker run --rm $(docker build -q .) cat {name}"]
-    assert sandbox(lines)[0][0]["out"] == "built\n"
+    assert sandbox(lines)[0][0]["out"] == "built"
 
 
 def test_a_copy_announces_what_it_leaves_out(project, tmp_path):

@@ -7,6 +7,17 @@ import Tree
 private func yaml(_ problem: String) -> String { "error converting YAML to JSON: yaml: \(problem)" }
 
 @Suite struct ManifestTests {
+  @Test func aByteOrderMarkSelectsTheEncodingOfValues() throws {
+    let text = "replicas: 3\r\nservice:\r\n  name: 商店\r\n"
+    let expected = try Value(json: #"{"replicas":3,"service":{"name":"商店"}}"#)
+    let units = ("\u{FEFF}" + text).utf16
+    let littleEndian: Bytes = units.flatMap { [UInt8($0 & 255), UInt8($0 >> 8)] }
+    let bigEndian: Bytes = units.flatMap { [UInt8($0 >> 8), UInt8($0 & 255)] }
+    for file in [text, "\u{FEFF}" + text, littleEndian.text, bigEndian.text] {
+      #expect(try Value(firstYAMLDocumentOf: file) == expected)
+    }
+  }
+
   @Test(arguments: [
     (
       "a: [y, n, on, Off, ~, null, 010, 0o10, 0x1F, 0b11, 1_000, 08, +1]",

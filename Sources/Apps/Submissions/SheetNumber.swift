@@ -6,15 +6,21 @@ struct SheetNumber: Sendable {
   /// Like Canvas's importer, takes the last period or comma as the decimal separator.
   init?(_ cell: String) {
     guard cell.utf8.count <= 24 else { return nil }
+    // A spreadsheet's Scientific format writes 100 as 1.00E+02.
+    let parts: [Substring] = cell.split(separator: "E+", omittingEmptySubsequences: false)
+    guard parts.count <= 2, let exponent = parts.count == 2 ? Int(parts[1]) : 0,
+      (0...6).contains(exponent)
+    else { return nil }
+    let number: Substring = parts[0]
     let isSeparator = { (character: Character) in ".,٫۔".contains(character) }
-    let point = cell.lastIndex(where: isSeparator) ?? cell.endIndex
-    let whole = cell[..<point].filter { !isSeparator($0) && !$0.isWhitespace }
-    let fraction = String(cell[point...].dropFirst()) + "00"
-    guard whole.isDigits, whole.count <= 7, fraction.isDigits,
-      let value = Int(String(whole) + String(fraction.prefix(2)))
+    let point = number.lastIndex(where: isSeparator) ?? number.endIndex
+    let whole = number[..<point].filter { !isSeparator($0) && !$0.isWhitespace }
+    let fraction = String(number[point...].dropFirst()) + "00000000"
+    guard whole.isDigits, whole.count + exponent <= 7, fraction.isDigits,
+      let value = Int(String(whole) + String(fraction.prefix(2 + exponent)))
     else { return nil }
     hundredths = value
-    separator = cell[point...].first ?? "."
+    separator = number[point...].first ?? "."
   }
 
   var text: String {

@@ -208,6 +208,12 @@ def test_canvas():
     assert fill(renamed, "--column", "lab", "--no-only-column")[0] == output.replace(b"Week 3", b"Lab")
 
 
+@pytest.mark.parametrize("maximum", ["5.00E+01", "5E+01", "0.5000E+02"])
+def test_a_maximum_in_scientific_notation(maximum):
+    hand_in(folder(1), 30001)
+    assert column(fill(HEADER + row(1).replace("50.00", maximum))[0], "Grade") == ["40.00"]
+
+
 def test_only_one_canvas_assignment_is_written():
     hand_in("wangwei_71_1_a.cast", 30001)
     sheet = CANVAS.format("", "")

@@ -28,9 +28,9 @@ extension FuzzTarget {
         }.joined()
       }, seeds: [],
       attempt: { keys in
-        guard
-          let terminal = try? TerminalRun([Disk.binaryPath, "sandbox", "--world", "netlab-udp"])
-        else {
+        // kubestep-dev has no prompt of its own, and is built beside the program.
+        let program: String = Disk.folder(of: Disk.binaryPath) + "/kubestep"
+        guard let terminal = try? TerminalRun([program, "sandbox", "--world", "netlab-udp"]) else {
           return "it could not be started"
         }
         return terminal.type(keys)

@@ -13,10 +13,7 @@ package enum DockerDaemon {
       return env.respond(to: pid, .unreachable, cause: cause)
     }
     let clientHost = env.status(ofProcess: pid).place.machineName
-    if clientHost != host, let fabric = env.fabric, let there = fabric.machine(named: host),
-      let here = fabric.machine(named: clientHost) ?? fabric.machine(named: Place.outsideName),
-      !fabric.reaches(here, there)
-    {
+    if env.fabric?.cutsOff(host, from: clientHost) == true {
       return env.respond(to: pid, .noRoute, cause: cause)
     }
     if env.docker.engine(on: host) == nil {

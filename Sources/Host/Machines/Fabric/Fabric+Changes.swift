@@ -182,7 +182,8 @@ extension Fabric {
     _ here: NamespaceID
   ) -> Errno? {
     guard let device = self[here].devices[index] else { return .noDevice }
-    if device.addresses.contains(where: { $0.cidr.address == cidr.address }) { return .exists }
+    // The same address with another prefix is no duplicate (devinet.c, find_matching_ifa).
+    if device.addresses.contains(where: { $0.cidr == cidr }) { return .exists }
     let isSecondary = device.addresses.contains {
       $0.cidr.network == cidr.network && $0.cidr.length == cidr.length
     }
@@ -223,9 +224,10 @@ extension Fabric {
       }
     }
     self[here].indexAddresses()
+    let isAddressGone: Bool = self[here].localDevice(cidr.address) != index
     self[here].routes.removeAll {
       $0.device == index
-        && ($0.source == cidr.address
+        && (isAddressGone && $0.source == cidr.address
           || isPrimary && $0.origin == .kernel && $0.destination == cidr.network)
     }
     // Deleting the last address disables IP on the device, which removes all its routes and

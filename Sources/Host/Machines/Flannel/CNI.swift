@@ -222,6 +222,7 @@ extension Fabric {
       random: random.derived(UInt64(space.index) << 8 | 2))
     var device = Device("eth0", .veth(peer: plan.peer), mac: plan.mac, mtu: plan.mtu)
     device.isUp = true
+    device.hasCarrier = self[plan.peer]?.isUp != false
     device.settings.arpNotify = true
     device.addresses = [
       Device.Address(

@@ -9,20 +9,21 @@ enum BridgeControl {
     let operands: [String] = Array(host.arguments.dropFirst(2))
     switch (verb, operands.count) {
     case ("show", _): try show(operands, &host)
+    case ("showmacs", 1...): try showAddresses(of: operands[0], &host)
     case ("addbr", 1): try addBridge(operands[0], &host)
     case ("delbr", 1): try deleteBridge(operands[0], &host)
     case ("addif", 2...), ("delif", 2...):
       for port in operands.dropFirst() {
         try setPort(port, of: operands[0], isAdded: verb == "addif", &host)
       }
-    case ("addbr", _), ("delbr", _), ("addif", _), ("delif", _):
+    case ("addbr", _), ("delbr", _), ("addif", _), ("delif", _), ("showmacs", _):
       throw host.fail("Incorrect number of arguments for command\n" + usage)
     default: throw host.fail("never heard of command [\(verb)]\n" + usage)
     }
     return 0
   }
 
-  private static let usage: String = "Usage: brctl { addbr | delbr | addif | delif | show } ..."
+  private static let usage: String = "Usage: brctl { addbr | delbr | addif | delif | show | showmacs } ..."
 
   private static func device(_ name: String, _ host: inout HostSystem) throws(Interruption)
     -> Device?
@@ -66,6 +67,33 @@ enum BridgeControl {
     _ = try host.exitStatus(host.change(.setMaster(name, isAdded ? bridge : nil)))
   }
 
+  /// The forwarding database, without the bridge's own address (br_fdb_fillbuf).
+  private static func showAddresses(of name: String, _ host: inout HostSystem) throws(Interruption) {
+    let view: HostView = try host.view()
+    guard let bridge = view.space.device(named: name) else {
+      throw host.fail("read of forward table failed: No such device")
+    }
+    guard view.space.devices[bridge]?.kind == .bridge else {
+      throw host.fail("read of forward table failed: Operation not supported")
+    }
+    host.print("port no\tmac addr\t\tis local?\tageing timer")
+    let entries: [ForwardingEntry] = view.forwarding.filter { $0.device == bridge }.map(\.entry)
+    for entry in entries.sorted(by: { $0.mac.bits < $1.mac.bits }) {
+      guard let index = entry.target.device, let port = view.space.devices[index]?.port else {
+        continue
+      }
+      let age: Int64 = entry.isPermanent ? 0 : view.now.microseconds - entry.updated.microseconds
+      let seconds: String = String(age / 1_000_000).leftPadded(to: 4)
+      let hundredths: Int64 = age / 10_000 % 100
+      let columns: [String] = [
+        String(port.number).leftPadded(to: 3), "\(entry.mac)",
+        entry.target == .local(index) ? "yes\t" : "no\t",
+        "\(seconds).\(hundredths / 10)\(hundredths % 10)",
+      ]
+      host.print(columns.joined(separator: "\t"))
+    }
+  }
+
   private static func show(_ names: [String], _ host: inout HostSystem) throws(Interruption) {
     let space: NetworkNamespace = try host.view().space
     let all: [String] = space.devices.compactMap { $0?.kind == .bridge ? $0?.name : nil }
@@ -79,6 +107,15 @@ enum BridgeControl {
       let identifier: String = "\(device.mac)".filter { $0 != ":" }
       host.print(
         "\(name)\t\t8000.\(identifier)\tno\t\t" + ports.joined(separator: "\n\t\t\t\t\t\t\t"))
+    }
+  }
+}
+
+extension ForwardingEntry.Target {
+  fileprivate var device: DeviceIndex? {
+    switch self {
+    case .local(let index), .port(let index): index
+    case .remote: nil
     }
   }
 }

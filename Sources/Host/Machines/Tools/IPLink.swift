@@ -122,6 +122,10 @@ enum IPLinkCommand {
         _ = words.next()
         try host.skipBridgeOptions(&words)
         continue
+      case "type" where words.first == "vxlan":
+        _ = words.next()
+        try changeTunnel(name, &words, &host)
+        continue
       case "type", "bridge_slave":
         if word == "type" { _ = try words.value(word, &host) }
         continue
@@ -136,6 +140,34 @@ enum IPLinkCommand {
       if let reason = try host.change(change) { return try host.exitStatus(reason) }
     }
     return 0
+  }
+
+  /// Reads the options after `type vxlan` (vxlan_changelink in drivers/net/vxlan/vxlan_core.c).
+  private static func changeTunnel(
+    _ name: String, _ words: inout Words, _ host: inout HostSystem
+  ) throws(Interruption) {
+    let view: HostView = try host.view()
+    guard let tunnel = view.space.devices[try host.needDevice(name, view)]?.tunnel else {
+      _ = try host.exitStatus(.notSupported)
+      return
+    }
+    var remote: IPv4Address?
+    while let word = words.next() {
+      switch word {
+      case "remote": remote = try host.tunnelAddress(words.value(word, &host))
+      case "id", "vni":
+        if UInt32(try words.value(word, &host)) == tunnel.identifier { continue }
+        throw host.fail("Error: Cannot change VNI.", status: 2)
+      case "dstport": throw host.fail("Error: Cannot change port.", status: 2)
+      default: throw host.unsupported("ip link set type vxlan " + word)
+      }
+    }
+    guard let remote else { return }
+    guard remote != .any else { throw host.unsupported("ip link set type vxlan remote any") }
+    // The all-zeros MAC address is the default FDB entry.
+    let change: NetworkChange = .setForwarding(
+      .zero, name, .remote(remote), isPermanent: true, .replace)
+    _ = try host.exitStatus(host.change(change))
   }
 
   /// ip resolves a namespace and a bridge while it parses, before it looks for the device.

@@ -24,7 +24,7 @@ struct LinkText {
     if let tunnelled = device.tunnel, view.space.devices.indices.contains(tunnelled.underlay) {
       return device.name
     }
-    guard let peer = view.peers[index] else { return device.name }
+    guard let peer = view.peers[index], !isPhysical else { return device.name }
     if peer.name.isEmpty { return "\(device.name)@\(view.space.deviceName(peer.index - 1))" }
     return "\(device.name)@if\(peer.index)"
   }

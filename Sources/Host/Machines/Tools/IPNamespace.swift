@@ -19,12 +19,23 @@ enum IPNamespaceCommand {
     } else if isCommand(verb, "identify") {
       guard name == nil else { throw host.unsupported(NamespaceLimitations.otherProcess) }
       host.print(view.namedNamespaces.first { $0.id == view.space.id }?.name ?? "")
+    } else if isCommand(verb, "help") {
+      throw host.fail(usage, status: 255)
     } else {
       try host.exitIfUnsupported(verb, of: "ip netns", isAbbreviated: true)
       throw host.fail("Command \"\(verb)\" is unknown, try \"ip netns help\".", status: 255)
     }
     return 0
   }
+
+  private static let usage: String =
+    "Usage:"
+    + [
+      "netns list", "netns add NAME", "netns attach NAME PID", "netns set NAME NETNSID",
+      "[-all] netns delete [NAME]", "netns identify [PID]", "netns pids NAME",
+      "[-all] netns exec [NAME] cmd ...", "netns monitor",
+      "netns list-id [target-nsid POSITIVE-INT] [nsid POSITIVE-INT]",
+    ].map { "\tip \($0)\n" }.joined() + "NETNSID := auto | POSITIVE-INT"
 
   private static func validated(_ name: String?, _ host: inout HostSystem) throws(Interruption)
     -> String

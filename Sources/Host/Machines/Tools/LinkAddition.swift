@@ -86,8 +86,8 @@ struct LinkAddition {
         let value: String = try words.value(word, &host)
         port = UInt16(value)
         if port == nil { throw host.wrongArgument(value, "dst port") }
-      case "local": tunnel.local = try address(words.value(word, &host), &host)
-      case "remote": remote = try address(words.value(word, &host), &host)
+      case "local": tunnel.local = try host.tunnelAddress(words.value(word, &host))
+      case "remote": remote = try host.tunnelAddress(words.value(word, &host))
       case "dev":
         let name: String = try words.value(word, &host)
         guard let index = view.space.device(named: name) else {
@@ -117,15 +117,6 @@ struct LinkAddition {
       Use 'dstport 4789' to get the IANA assigned value
       Use 'dstport 0' to get default and quiet this message
       """)
-  }
-
-  private func address(_ word: String, _ host: inout HostSystem) throws(Interruption)
-    -> IPv4Address
-  {
-    guard let address = word == "any" ? .any : IPv4Address(parsing: word) else {
-      throw host.fail("Error: any valid address is expected rather than \"\(word)\".")
-    }
-    return address
   }
 
   // MARK: Creating the device
@@ -201,6 +192,13 @@ extension HostSystem {
       if word == "forward_delay" || word == "stp_state" && value == "0" { continue }
       report(NetworkToolLimitations.skipped("ip link add " + word))
     }
+  }
+
+  mutating func tunnelAddress(_ word: String) throws(Interruption) -> IPv4Address {
+    guard let address = word == "any" ? .any : IPv4Address(parsing: word) else {
+      throw fail("Error: any valid address is expected rather than \"\(word)\".")
+    }
+    return address
   }
 
   mutating func wrongArgument(_ word: String, _ reason: String) -> Interruption {

@@ -79,6 +79,19 @@ extension HostSystem {
     let bound: [Socket] = view.space.sockets.elements.filter {
       $0.kind != .listener || $0.localPort != SocketService.anyPort
     }
-    return bound + nominal
+    return bound + tunnelSockets(in: view.space.id) + nominal
+  }
+
+  /// The kernel's own UDP sockets, which VXLAN devices with the same port share while they are up.
+  private func tunnelSockets(in space: NamespaceID) -> [Socket] {
+    var fabric: Fabric = fabric
+    fabric.materialize(space)
+    let devices: [Device] = fabric.tunnels(withSocketIn: space).compactMap { fabric[$0] }
+    let ports: Set<UInt16> = Set(devices.filter(\.isUp).compactMap(\.tunnel?.port))
+    return ports.sorted().map { port in
+      var socket = Socket(.udp)
+      socket.localPort = port
+      return socket
+    }
   }
 }

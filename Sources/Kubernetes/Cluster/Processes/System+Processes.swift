@@ -19,10 +19,11 @@ extension System {
     return []
   }
 
-  /// See `World.loginProblem(of:)`.
+  /// See `World.loginProblem(of:from:)`.
   package mutating func loginProblem(of host: String) -> String? {
     let world = world
-    let answer = tape.perform(at: { .text(world.loginProblem(of: host)) })
+    let place: ProcessContext.Place = context.place
+    let answer = tape.perform(at: { .text(world.loginProblem(of: host, from: place)) })
     if case .text(let text) = answer { return text }
     return nil
   }

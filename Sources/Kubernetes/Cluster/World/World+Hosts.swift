@@ -1,3 +1,4 @@
+import DockerEngine
 import Resources
 import Store
 
@@ -25,9 +26,12 @@ extension World {
     return found
   }
 
-  /// ssh's error if a machine's sshd is down or hung; nil if it responds.
-  package func loginProblem(of host: String) -> String? {
-    switch faults.state(of: .unit("ssh", on: host)) {
+  /// ssh's error if a machine is cut off, or its sshd is down or hung; nil if it responds.
+  package func loginProblem(of host: String, from place: ProcessContext.Place) -> String? {
+    if network?.fabric.cutsOff(host, from: place.machineName) == true {
+      return "ssh: connect to host \(host) port 22: No route to host"
+    }
+    return switch faults.state(of: .unit("ssh", on: host)) {
     case .down: "ssh: connect to host \(host) port 22: Connection refused"
     case .hung: "Connection timed out during banner exchange"
     case .running, .slow: nil

@@ -78,7 +78,8 @@ package struct ContainerLog: Sendable {
 
   /// Reassembles pieces into lines, separately for each stream. A line has the time of the piece
   /// that completes it.
-  package static func lines(_ pieces: some Sequence<OutputPiece>) -> [OutputPiece] {
+  /// - Parameter terminator: follows each line that is complete.
+  package static func lines(_ pieces: some Sequence<OutputPiece>, terminator: String = "") -> [OutputPiece] {
     var lines: [OutputPiece] = []
     var unfinished: [(stream: OutputPiece.Stream, text: String, at: Instant)] = []
     for piece in pieces {
@@ -90,7 +91,7 @@ package struct ContainerLog: Sendable {
       var parts = Lines.parts(text)
       let rest = parts.removeLast()
       for part in parts {
-        lines.append(OutputPiece(stream: piece.stream, text: part, at: piece.at))
+        lines.append(OutputPiece(stream: piece.stream, text: part + terminator, at: piece.at))
       }
       if !rest.isEmpty { unfinished.append((piece.stream, rest, piece.at)) }
     }

@@ -161,10 +161,14 @@ extension ControllerManager {
     let daemonSets: [Object<DaemonSet>] = cache.all(DaemonSet.self).filter {
       $0.namespace == pod.namespace && $0.spec.selector?.requirements?.matches(labels) == true
     }
+    let jobs: [Object<Job>] = cache.all(Job.self).filter {
+      $0.namespace == pod.namespace && $0.spec.selector?.requirements?.matches(labels) == true
+    }
     return sets.map { Route(controller: .replicaSet, key: $0.key) }
       + statefulSets.map { Route(controller: .statefulSet, key: $0.key) }
       + controllers.map { Route(controller: .replicationController, key: $0.key) }
       + daemonSets.map { Route(controller: .daemonSet, key: $0.key) }
+      + jobs.map { Route(controller: .job, key: $0.key) }
   }
 
   private func selectingDeployments(_ set: any Record) -> [Route] {

@@ -157,6 +157,6 @@ package struct APIExchange: Hashable, Sendable {
     }
     return HTTPResponse(
       200, headers: HTTPHeaders([("Content-Type", "text/plain")]),
-      body: Array(lines.map { $0.text + "\n" }.joined().utf8))
+      body: lines.map(\.text).joined().bytes)
   }
 }

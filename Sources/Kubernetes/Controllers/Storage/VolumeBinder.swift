@@ -269,7 +269,8 @@ package struct VolumeBinder: Sendable {
       {
         context.explain(rationale(forBinding: claim, to: volume, context.cache))
       }
-    } else if claim.status.phase != "Bound" || claim.status.capacity != volume.spec.capacity {
+    } else if claim.status.phase != "Bound" {
+      // The capacity is copied only now. Later, only a resize changes it (updateClaimStatus).
       var body = claim.body
       body.status.phase = "Bound"
       body.status.accessModes = volume.spec.accessModes

@@ -43,6 +43,7 @@ enum JobController {
       countActive(&state)
       return writeStatus(state, &context)
     }
+    if claimPods(of: job, &context) { return }
     if state.status.startTime == nil, !state.isSuspended {
       state.status.startTime = Time(context.now)
     }
@@ -50,6 +51,23 @@ enum JobController {
     if !job.metadata.isBeingDeleted { advance(&state, &context) }
     countActive(&state)
     writeStatus(state, &context)
+  }
+
+  /// Adopts and releases pods by the selector (getPodsForJob). Returns true if any changes hands.
+  private static func claimPods(of job: Object<Job>, _ context: inout Reconciliation) -> Bool {
+    guard !job.metadata.isBeingDeleted, let selector = job.spec.selector?.requirements else {
+      return false
+    }
+    for pod in context.cache.strayPods(in: job.namespace)
+    where !pod.isBeingDeleted && selector.matches(pod.metadata.labels) {
+      context.adopt(pod: pod, by: job)
+      context.patch(pod, kind: Catalog.pods, ["metadata": ["finalizers": [.string(finalizer)]]])
+    }
+    for pod in context.cache.managed(Pod.self, by: job.uid)
+    where !selector.matches(pod.metadata.labels) {
+      context.release(pod: pod, from: job)
+    }
+    return !context.requests.isEmpty
   }
 
   private static func advance(_ state: inout SyncState, _ context: inout Reconciliation) {

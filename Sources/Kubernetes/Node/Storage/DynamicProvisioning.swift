@@ -176,7 +176,7 @@ package enum DynamicProvisioning {
   ) {
     guard claim.status.phase == "Bound", let requested = claim.spec.resources.requests["storage"],
       let volume = env.api.store.get(PersistentVolume.self, ObjectKey("", claim.spec.volumeName)),
-      let size = volume.spec.capacity["storage"], size < requested,
+      let size = claim.status.capacity["storage"], size < requested,
       let name = volume.metadata.annotations[VolumeAnnotation.provisionedBy],
       let index = provisioner(named: name, &env), env.provisioners[index].disks == .cloud
     else { return }
@@ -190,12 +190,20 @@ package enum DynamicProvisioning {
     guard let claim = env.api.store.get(PersistentVolumeClaim.self, key),
       let requested = claim.spec.resources.requests["storage"]
     else { return }
-    var request = Request(.patch, Catalog.volumes, name: claim.spec.volumeName)
-    request.body = .tree(["spec": ["capacity": ["storage": .string(requested.text)]]])
-    request.patchType = .merge
-    request.user = .component("provisioner")
-    request.manager = env.provisioners[index].name
-    effects.send(request, write)
+    let capacity: Value = ["capacity": ["storage": .string(requested.text)]]
+    var volumePatch = Request(.patch, Catalog.volumes, name: claim.spec.volumeName)
+    volumePatch.body = .tree(["spec": capacity])
+    var claimPatch = Request(
+      .patch, Catalog.index(of: PersistentVolumeClaim.self), namespace: key.namespace,
+      name: key.name)
+    claimPatch.subresource = "status"
+    claimPatch.body = .tree(["status": capacity])
+    for var request in [volumePatch, claimPatch] {
+      request.patchType = .merge
+      request.user = .component("provisioner")
+      request.manager = env.provisioners[index].name
+      effects.send(request, write)
+    }
   }
 
   private static func storageClass(

@@ -65,7 +65,7 @@ struct ClusterDumpVerb: Verb {
           node: pod.text("spec", "nodeName"), pod: pod.runtimeUID, container: container,
           previous: false) ?? []
       text += "==== START logs for container \(container) of pod \(podName) ====\n"
-      text += lines.map { $0.text + "\n" }.joined()
+      text += lines.map(\.text).joined()
       text += "==== END logs for container \(container) of pod \(podName) ====\n"
     }
     return text

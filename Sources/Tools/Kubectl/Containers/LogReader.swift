@@ -49,8 +49,8 @@ struct LogReader {
       var stillRunning: [LogSource] = []
       for var source in sources {
         try requireKubelet(of: source, &kubectl)
-        for line in kubectl.system.log(at: source.place, after: &source.seen) {
-          print(line, terminator: "", source, &remainingBytes, &kubectl)
+        for line in kubectl.system.log(at: source.place, after: &source.seen, isVerbatim: true) {
+          print(line, source, &remainingBytes, &kubectl)
         }
         if try isRunning(source, &kubectl) { stillRunning.append(source) }
       }
@@ -166,7 +166,7 @@ struct LogReader {
   }
 
   private func print(
-    _ line: Process.Piece, terminator: String = "\n", _ source: LogSource,
+    _ line: Process.Piece, _ source: LogSource,
     _ remainingBytes: inout Int,
     _ kubectl: inout KubectlSession
   ) {
@@ -179,7 +179,7 @@ struct LogReader {
       text += String(moment.microText.dropLast()) + "000Z "
     }
     text += line.text
-    let bytes = (text + terminator).bytes.prefix(remainingBytes)
+    let bytes = text.bytes.prefix(remainingBytes)
     remainingBytes -= bytes.count
     kubectl.write(bytes.text)
   }

@@ -82,7 +82,11 @@ struct Crictl: Command {
         system.containerLog(node: node, pod: pod, container: container, previous: false) ?? []
       if let count = try options.number("n") { lines = lines.suffix(max(0, count)) }
       for line in lines {
-        if line.stream == .output { system.print(line.text) } else { system.printError(line.text) }
+        if line.stream == .output {
+          system.print(line.text, terminator: "")
+        } else {
+          system.printError(line.text, terminator: "")
+        }
       }
       return 0
     case "exec":

@@ -102,6 +102,8 @@ struct DebugOptions {
     spec["ephemeralContainers"] = nil
     if flags.isSet("share-processes") {
       spec["shareProcessNamespace"] = .bool(flags.bool("share-processes"))
+    } else if appliesProfile, flags.string("profile") != "legacy", !spec.has("shareProcessNamespace") {
+      spec["shareProcessNamespace"] = true
     }
     if !flags.bool("same-node") { spec["nodeName"] = nil }
     if !flags.bool("keep-init-containers") { spec["initContainers"] = nil }

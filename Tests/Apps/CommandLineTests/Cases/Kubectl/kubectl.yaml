@@ -119,3 +119,22 @@
   - kubectl set image deployment/web nginx=nginx:1.27
   - {run: kubectl rollout history deployment/web --revision=1 -o yaml, out: 'revision: "1"', lacks: 'revision: "2"'}
   - {run: kubectl rollout history deployment/web -o yaml, out: '(?s)revision: "1".*^---$.*revision: "2"'}
+
+- id: a-debug-copy-shares-processes
+  source: kubectl, pkg/cmd/debug/profiles.go
+  kubernetes: "1.36"
+  steps:
+  - kubectl run app --image=nginx
+  - kubectl debug app --image=busybox --copy-to=a -- sleep 999
+  - kubectl debug app --image=busybox --copy-to=b --profile=legacy -- sleep 999
+  - kubectl debug app --image=busybox --copy-to=c --share-processes=false -- sleep 999
+  - {run: kubectl exec a -c app -- cat /proc/1/cmdline, out: pause}
+  - run: kubectl get pods a b c -o jsonpath='{range .items[*]}{.spec.shareProcessNamespace},{end}'
+    out: ^true,,false,
+
+- id: logs-add-no-newline
+  source: kubernetes, staging/src/k8s.io/cri-client/pkg/logs/logs.go (parseCRILog)
+  steps:
+  - kubectl run once --image=busybox --restart=Never -- printf 'one\ntwo'
+  - {run: kubectl logs once | wc -c, out: ^7$}
+  - {run: kubectl logs once --tail=1 | wc -c, out: ^3$}

@@ -72,6 +72,7 @@ struct KubeadmJoin {
     }
     system.print("[kubelet-start] Starting the kubelet")
     let start = system.now()
+    try system.reloadUnits()
     try system.set(unit: "kubelet", running: true)
     system.print(
       "[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s"

@@ -37,6 +37,8 @@ package enum Syscall: Sendable {
   case startTool([String], input: String, ProcessContext.Place, account: FileUser?)
   /// Starts or stops a systemd unit.
   case unit(String, host: String, running: Bool)
+  /// Has systemd read its unit files again.
+  case reloadUnits(host: String)
   /// Sends a signal to the process that has this PID in the process table of a place.
   case signalNumber(Int, ProcessContext.Place, String)
   /// Stops a container, as `crictl stop` does.

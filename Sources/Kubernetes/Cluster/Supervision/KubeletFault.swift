@@ -8,6 +8,8 @@ struct KubeletFault: Sendable {
   var error: String = ""
   /// True if the kubelet keeps running but cannot reach the API server.
   var isAlive: Bool = false
+  /// True if the drop-in has been corrected, but systemd has not read it again.
+  var endsWithReload: Bool = false
 
   /// The whole error message, which follows the source location in the kubelet's log.
   var message: String { context + error }
@@ -24,6 +26,14 @@ struct KubeletFault: Sendable {
     var fix = Text("Correct that on \(node), then restart the kubelet", "在 \(node) 上改正之后重启 kubelet")
     var settings: [Evidence] = []
     switch rule {
+    case _ where endsWithReload:
+      excerpt = missingProgram == nil ? excerpt : "Failed to locate executable"
+      sentence = Text(
+        "The kubelet's drop-in on \(node) has changed, but systemd still uses the old version",
+        "\(node) 上 kubelet 的 drop-in 文件已修改，但 systemd 仍在使用旧的内容")
+      fix = Text(
+        "Run systemctl daemon-reload on \(node), then restart the kubelet",
+        "在 \(node) 上运行 systemctl daemon-reload，再重启 kubelet")
     case .missing(.program(let program), _):
       excerpt = "Failed to locate executable " + program
       sentence = Text(

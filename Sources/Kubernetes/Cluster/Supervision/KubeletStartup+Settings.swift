@@ -10,10 +10,11 @@ extension KubeletStartup {
   private static let kubeadmFlags: String = "/var/lib/kubelet/kubeadm-flags.env"
 
   /// The flags in the unit's drop-in and its environment files; a later one overrides an earlier one.
-  static func flags(on host: String, _ env: some UnitEnvironment) -> [Flag] {
-    [dropIn, kubeadmFlags, "/etc/default/kubelet"].flatMap {
-      flags(in: text(of: $0, on: host, env) ?? "")
+  static func flags(on host: String, dropIn: String, _ env: some UnitEnvironment) -> [Flag] {
+    let files: [String] = [kubeadmFlags, "/etc/default/kubelet"].compactMap {
+      text(of: $0, on: host, env)
     }
+    return ([dropIn] + files).flatMap(flags(in:))
   }
 
   static func isFlag(_ name: String) -> Bool {
@@ -47,7 +48,7 @@ extension KubeletStartup {
       }
       ?? .emptyObject
     let original = env.interpreter.manifest(configuration(env)).value ?? .emptyObject
-    let actualFlags = flags(on: host, env)
+    let actualFlags = flags(on: host, dropIn: KubeletDropIn(on: host, env).loaded, env)
     let originalFlags =
       flags(in: dropInText) + flags(in: originalText(of: kubeadmFlags, on: host) ?? "")
     var notes = (tree.object ?? Fields()).compactMap { key, value in

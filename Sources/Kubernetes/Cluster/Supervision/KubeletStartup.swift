@@ -153,7 +153,17 @@ enum KubeletStartup {
 
   /// The fault that keeps a machine's kubelet from working; nil when there is none.
   static func fault(on host: String, _ env: some UnitEnvironment) -> KubeletFault? {
-    let flags = flags(on: host, env)
+    let dropIn = KubeletDropIn(on: host, env)
+    guard var found = fault(on: host, dropIn: dropIn.loaded, env) else { return nil }
+    found.endsWithReload =
+      dropIn.needsReload && fault(on: host, dropIn: dropIn.onDisk, env)?.rule != found.rule
+    return found
+  }
+
+  private static func fault(on host: String, dropIn: String, _ env: some UnitEnvironment)
+    -> KubeletFault?
+  {
+    let flags = flags(on: host, dropIn: dropIn, env)
     let flagFault = flags.first { !isFlag($0.name) }.map {
       KubeletFault(
         rule: .invalid(.flag("--" + $0.name)),
@@ -178,12 +188,9 @@ enum KubeletStartup {
     }
     let view = env.fileView(at: .host(host))
     func text(_ path: String) -> String? { (try? view.find(path, env.files))?.node.text }
-    let lines = (text(Self.dropIn) ?? Self.dropInText).split(separator: "\n")
-    let command = lines.last { $0.hasPrefix("ExecStart=/") }?.dropFirst(10) ?? ""
-    let program = String(command.prefix { $0 != " " })
+    let program = String(KubeletDropIn.command(in: dropIn).prefix { $0 != " " })
     if program != "/usr/bin/kubelet" { return KubeletFault(rule: .missing(.program(program))) }
     if let flagFault { return flagFault }
-    let hasKubeconfig = text(Self.kubeconfigPath) != nil || text(Self.bootstrap) != nil
     guard let settings = text(NodePaths.kubeletConfig) else {
       return KubeletFault(
         rule: .missing(.file(NodePaths.kubeletConfig)),
@@ -202,17 +209,21 @@ enum KubeletStartup {
           "failed to construct kubelet dependencies: unable to load client CA file \(file): open \(file): no such file or directory"
       )
     }
-    if !hasKubeconfig {
+    let kubeconfig: Value? = text(Self.kubeconfigPath).flatMap {
+      env.interpreter.manifest($0).value
+    }
+    // Without working credentials, the kubelet falls back to the bootstrap file
+    // (LoadClientConfig in pkg/kubelet/certificate/bootstrap).
+    let certificate: String? = kubeconfig?["users"]?[0]?["user"]?["client-certificate"]?.string
+    let credentials: [String] = [Self.kubeconfigPath] + [certificate].compactMap { $0 }
+    if text(Self.bootstrap) == nil, let missing = credentials.first(where: { text($0) == nil }) {
       return KubeletFault(
-        rule: .missing(.file(Self.kubeconfigPath)),
+        rule: .missing(.file(missing)),
         error:
           "failed to run Kubelet: unable to load bootstrap kubeconfig: stat \(Self.bootstrap): no such file or directory"
       )
     }
     if let runtimeFault { return runtimeFault }
-    let kubeconfig: Value? = text(Self.kubeconfigPath).flatMap {
-      env.interpreter.manifest($0).value
-    }
     let server = kubeconfig?["clusters"]?[0]?["cluster"]?["server"]?.string
     guard let server, !env.isServerURL(server) else { return nil }
     let endpoint = server.split(separator: "/").last.map(String.init) ?? server

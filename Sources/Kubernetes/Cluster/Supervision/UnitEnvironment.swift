@@ -14,6 +14,7 @@ protocol UnitEnvironment: Sendable {
   var isLaboratory: Bool { get }
   func isLaboratoryMachine(_ host: String) -> Bool
   var files: Disks { get }
+  var loadedDropIns: [String: String] { get }
   var interpreter: any Interpreter { get }
 
   func fileView(at place: ProcessContext.Place) -> FileView

@@ -64,6 +64,7 @@ extension World {
 
   mutating func boot(_ host: String, cause: EventID) {
     unitLog.note(UnitLog.Entry(host: host, unit: "systemd", at: now, change: .started))
+    reloadUnits(on: host)
     let enabled: [String] = enabledUnits(on: host)
     for unit in units(of: host) where enabled.contains(unit.name + ".service") {
       inflict(.start, on: unit.component, cause: cause)

@@ -196,6 +196,10 @@ extension World {
       sideEffectCount += 1
       let isDone = set(unit: name, on: host, running: isRunning, cause: cause)
       resolve(pid, .flag(isDone), cause: cause)
+    case .reloadUnits(let host)?:
+      sideEffectCount += 1
+      reloadUnits(on: host)
+      resolve(pid, .flag(true), cause: cause)
     case .signalNumber(let number, let place, let name)?:
       sideEffectCount += 1
       resolve(pid, .flag(signal(number: number, at: place, name, cause: cause)), cause: cause)

@@ -59,6 +59,8 @@ package struct World: Sendable {
   var speculation: Speculation = .idle
   /// The systemd journal of all machines.
   var unitLog = UnitLog()
+  /// Each machine's kubelet drop-in as systemd last read it. Without an entry, it is kubeadm's.
+  var loadedDropIns: [String: String] = [:]
   /// The processes that wait for a write to a file.
   var fileWatchers: [Int] = []
   /// The processes that wait for a line in a container's log.

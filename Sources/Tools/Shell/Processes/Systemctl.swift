@@ -18,6 +18,9 @@ struct Systemctl: Command {
     "reload-or-restart", "try-reload-or-restart",
   ]
 
+  private static let reloadWarning: String =
+    "Warning: The unit file, source configuration file or drop-ins of kubelet.service changed on disk. Run 'systemctl daemon-reload' to reload units."
+
   func words(after path: [String]) -> [String] {
     path.isEmpty ? Self.listVerbs + Self.managerVerbs + Self.unitVerbs + ["reboot"] : []
   }
@@ -64,7 +67,10 @@ struct Systemctl: Command {
     if FlagTables.shell["systemctl"].contains(verb) {
       throw system.unsimulated("systemctl " + verb)
     }
-    if Self.managerVerbs.contains(verb) { return 0 }
+    if Self.managerVerbs.contains(verb) {
+      if verb != "reset-failed" { try system.reloadUnits() }
+      return 0
+    }
     guard Self.unitVerbs.contains(verb)
     else { throw .exit(1, "Unknown command verb \(verb).") }
     if verb == "status" || verb == "show",
@@ -118,6 +124,11 @@ struct Systemctl: Command {
         !system.has(.sysAdmin)
       {
         system.report(WorkstationFiles.limitations[WorkstationFiles.services])
+      }
+      if ["start", "stop", "restart", "status"].contains(verb), unit.name == "kubelet",
+        system.outdatedKubeletCommand() != nil
+      {
+        system.printError(Self.reloadWarning)
       }
       status = max(status, try act(verb, unit, options, &system))
       if isNow, ["enable", "disable"].contains(verb) {
@@ -194,6 +205,7 @@ struct Systemctl: Command {
     if let problem {
       throw .exit(1, "Failed to \(shouldEnable ? "enable" : "disable") unit: \(problem.text)")
     }
+    try system.reloadUnits()
     system.printError(
       shouldEnable ? "Created symlink \(link) → \(target)." : "Removed \"\(link)\".")
   }
@@ -217,6 +229,7 @@ struct Systemctl: Command {
 
   /// The last `ExecStart` in the unit's files. Drop-ins apply in the order of their names.
   private static func startCommand(of unit: MachineUnit, _ system: inout System) -> String {
+    if unit.name == "kubelet", let loaded = system.outdatedKubeletCommand() { return loaded }
     let key: String = "ExecStart="
     let dropIns: [String] = dropInFiles(of: unit, &system).filter { $0.hasSuffix(".conf") }.sorted {
       FilePath.split($0).name > FilePath.split($1).name

@@ -39,3 +39,40 @@
   - {run: kubectl get pod lost, out: Pending}
   - sleep 30
   - {run: kubectl get pod lost, exit: 1, err: NotFound}
+
+- id: a-drop-in-needs-a-reload
+  source: systemctl(1), daemon-reload
+  world: kubeadm
+  steps:
+  - ssh node-1
+  - F=/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf
+  - sed -i s,bin/kubelet,bin/kubelte, $F
+  - {run: systemctl restart kubelet, err: changed on disk}
+  - {run: systemctl is-active kubelet, out: ^active}
+  - {run: systemctl daemon-reload && systemctl restart kubelet, lacks: changed on disk}
+  - sed -i s,bin/kubelte,bin/kubelet, $F
+  - {run: systemctl restart kubelet; sleep 60, err: daemon-reload}
+  - {run: systemctl status kubelet, exit: 3, out: ExecStart=/usr/bin/kubelte, err: changed on disk}
+  - exit
+  - {run: why node/node-1, out: 'still\s+uses\s+the\s+old'}
+  - ssh node-1 systemctl daemon-reload; sleep 20
+  - {run: kubectl get node node-1, out: ' Ready'}
+
+- id: a-boot-reads-the-drop-in
+  source: systemd(1)
+  world: kubeadm
+  steps:
+  - ssh node-1 sed -i s,bin/kubelet,bin/kubelte, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf
+  - ssh node-1 reboot; sleep 30
+  - {run: ssh node-1 systemctl status kubelet, exit: 3, out: 203/EXEC, lacks: changed on disk}
+
+- id: a-kubelet-needs-its-client-certificate
+  source: kubernetes, pkg/kubelet/certificate/bootstrap/bootstrap.go
+  world: kubeadm
+  steps:
+  - ssh node-1 'mv /var/lib/kubelet/pki/kubelet-client-current.pem /root; systemctl restart kubelet'
+  - sleep 90
+  - {run: kubectl get node node-1, out: NotReady}
+  - {run: why node/node-1, out: kubelet-client-current.pem}
+  - ssh node-1 mv /root/kubelet-client-current.pem /var/lib/kubelet/pki; sleep 20
+  - {run: kubectl get node node-1, out: ' Ready'}

@@ -15,6 +15,8 @@ struct ImageTags: Sendable {
   /// Tags such as `v1.12.0-beta.0`, which must match exactly.
   private var prereleases: [String] = []
 
+  /// If set, a version must be spelled as one of these, because it is a date and not a series.
+  private var dates: [String]?
   /// The newest tag, for an add-on.
   private(set) var newestPublished: String?
 
@@ -23,6 +25,12 @@ struct ImageTags: Sendable {
     self.init(releases.joined(separator: " "), hasLatest: false)
     newestPublished = releases.last
     prereleases = releases.filter { $0.utf8.contains(UInt8(ascii: "-")) }
+  }
+
+  /// Releases that are named after their year and month, such as `24.04`, with their code names.
+  init(dated names: [(name: String, version: String)]) {
+    self.init(names.map(\.version).joined(separator: " "), names: names)
+    dates = names.map(\.version)
   }
 
   /// - Parameter releases: The values of `series`, separated by spaces.
@@ -56,6 +64,7 @@ struct ImageTags: Sendable {
     if prereleases.contains(tag) { words = words.prefix(1) }
     var version = series.last
     if let first = words.first, let requested = Version(first) {
+      if dates?.contains(where: { $0.utf8.elementsEqual(first) }) == false { return nil }
       if let found = series.last(where: { $0.covers(requested) }) {
         version = found.narrowed(to: requested)
       } else if hasEveryMinor, let earlier = series.compactMap({ $0.earlierMinor(requested) }).first

@@ -9,6 +9,8 @@ struct MySQL: DatabaseServer, LockingServer {
   static var isStateful: Bool { true }
 
   static let dataFolder: String = "/var/lib/mysql"
+  /// MySQL 8.0 and later keep their data dictionary here, and add it to the data of 5.7.
+  private static let dictionaryFile: String = dataFolder + "/mysql.ibd"
   /// InnoDB retries the lock once a second, up to this many times.
   private static let maximumLockAttempts: Int = 100
   private var data: MySQLData
@@ -50,6 +52,7 @@ struct MySQL: DatabaseServer, LockingServer {
     if host.files.entry(at: Self.dataFolder + "/mysql") == nil {
       try initializeDatabase(prefix, &host)
     } else {
+      try requireReadableData(&host)
       isRestored = true
       restore(host)
       for name in ["MYSQL_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD"] {
@@ -58,6 +61,9 @@ struct MySQL: DatabaseServer, LockingServer {
         else { continue }
         host.ignoredVariable = name
       }
+    }
+    if hasDataDictionary, host.files.entry(at: Self.dictionaryFile) == nil {
+      try? host.write(Self.dictionaryFile, "")
     }
     account = host.dropPrivileges(to: "mysql", owning: Self.dataFolder)
     try host.isDataLocked ? waitForLock(&host) : listen(&host)
@@ -68,6 +74,26 @@ struct MySQL: DatabaseServer, LockingServer {
     alarm = nil
     restore(host)
     try listen(&host)
+  }
+
+  private var hasDataDictionary: Bool { !isMaria && !version.hasPrefix("5.") }
+
+  private func requireReadableData(_ host: inout ServerHost) throws(ServerHalt) {
+    if hasDataDictionary || host.files.entry(at: Self.dictionaryFile) == nil { return }
+    let problem: String =
+      isMaria
+      ? "InnoDB: Invalid flags 0x4800 in ./ibdata1"
+      : "[FATAL] InnoDB: Table flags are 0 in the data dictionary but the flags in file ./ibdata1 are 0x4800!"
+    host.print("\(Self.timestamp(host)) 0 [ERROR] \(problem)", isError: true)
+    host.failure = .setting(
+      .file(Self.dataFolder),
+      Text(
+        "cannot open a data directory that MySQL 8.0 or later has written",
+        "无法打开 MySQL 8.0 或更高版本写入的数据目录"),
+      fix: Text(
+        "Use the image that wrote the data, or give this server a new volume",
+        "使用写入这些数据的镜像，或为该服务提供一个新的卷"))
+    throw .exit(isMaria ? 1 : 2)
   }
 
   private mutating func restore(_ host: ServerHost) {

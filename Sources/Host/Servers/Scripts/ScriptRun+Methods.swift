@@ -91,6 +91,9 @@ extension ScriptRun {
   private mutating func listMethod(
     _ id: Int, _ name: String, _ args: ScriptArguments
   ) throws(ScriptStop) -> ScriptValue? {
+    if memory[id].isTuple, !["count", "index"].contains(name) {
+      throw error("AttributeError", "'tuple' object has no attribute '\(name)'")
+    }
     // Changed in place: a second reference to the items would force a copy.
     if name == "push" || name == "append" {
       memory[id].items += args.values

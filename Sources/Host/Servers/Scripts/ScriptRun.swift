@@ -147,9 +147,14 @@ struct ScriptRun {
         throw error("TypeError", "object does not support item assignment")
       }
       let key = try evaluate(key, scope)
+      if memory[id].isTuple {
+        throw error("TypeError", "'tuple' object does not support item assignment")
+      }
       if memory[id].kind == "list", case .number(let number) = key {
         let index = number < 0 ? memory[id].items.count + Int(number) : Int(clamping: number)
-        guard index >= 0, index <= memory[id].items.count else {
+        // JavaScript appends at the index after the last.
+        let end: Int = memory[id].items.count + (language == .python ? 0 : 1)
+        guard index >= 0, index < end else {
           throw error("IndexError", "list assignment index out of range")
         }
         if index == memory[id].items.count {

@@ -24,8 +24,7 @@ extension ImageRegistry {
     ImageRecipe(
       "library/ubuntu",
       ImageTags(
-        "14.04 16.04 18.04 20.04 22.04 24.04",
-        names: [
+        dated: [
           ("trusty", "14.04"), ("xenial", "16.04"), ("bionic", "18.04"), ("focal", "20.04"),
           ("jammy", "22.04"), ("noble", "24.04"),
         ]), on: .ubuntu, megabytes: 29, runs: ["/bin/bash"]),

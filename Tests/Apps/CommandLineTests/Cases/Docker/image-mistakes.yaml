@@ -53,3 +53,34 @@
   - docker pull nginx:1.27
   - docker tag nginx:1.27 shop:1
   - {run: 'docker -H ssh://server-1 run -d shop:1', err: pull access denied, exit: 125, notes: Other machines pull from registries}
+
+- id: ubuntu-tags-are-dates
+  source: https://hub.docker.com/_/ubuntu
+  world: single
+  steps:
+  - docker pull ubuntu:20.04 && docker pull ubuntu:jammy
+  - {run: 'docker pull ubuntu:20.4', exit: 1, err: not found}
+  - {run: 'docker pull ubuntu:22.03', exit: 1, err: not found}
+  - {run: 'docker pull ubuntu:22', exit: 1, err: not found}
+
+- id: mysql-cannot-downgrade
+  source: https://dev.mysql.com/doc/refman/8.0/en/downgrading.html
+  world: single
+  steps:
+  - docker run -d --name old -v data:/var/lib/mysql -e MYSQL_ROOT_PASSWORD=a mysql:5.7
+  - docker stop old
+  - docker run -d --name new -v data:/var/lib/mysql mysql:8.0
+  - {run: 'docker exec new mysql -pa -e "select version()"', out: '8\.0'}
+  - docker stop new && docker start old
+  - {run: docker ps -a -f name=old, out: Exited}
+  - {run: docker logs old, err: 'flags in file ./ibdata1 are 0x4800'}
+  - {run: why old, out: 'MySQL\s+8.0'}
+
+- id: a-tuple-is-immutable
+  source: https://docs.python.org/3/library/stdtypes.html#tuples
+  world: single
+  steps:
+  - {run: 'docker run --rm python:3.12 python -c "t = (1, 2); t[0] = 3"', exit: 1, err: "TypeError: 'tuple' object does not support item assignment"}
+  - {run: 'docker run --rm python:3.12 python -c "t = (1, 2); t.append(3)"', exit: 1, err: "AttributeError: 'tuple' object has no attribute 'append'"}
+  - {run: 'docker run --rm python:3.12 python -c "a = [1]; a[1] = 3"', exit: 1, err: IndexError}
+  - {run: 'docker run --rm python:3.12 python -c "t = (1, [2]); t[1][0] = 3; print(t, t.index(1))"', out: '^\(1, \[3\]\) 0$'}

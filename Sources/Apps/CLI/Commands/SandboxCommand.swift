@@ -103,7 +103,9 @@ struct SandboxCommand: ParsableCommand {
     if lines.isEmpty {
       if opened.isResumed || profile.isInputTerminal {
         let text: String =
-          opened.isResumed ? welcomeBack(opened, language) : greeting(setup, language)
+          opened.isResumed
+          ? welcomeBack(opened, language)
+          : SandboxGreeting(setup, driver.session.console.world).text[language]
         Output.write(CLIMessages.laidOut(text, columns: profile.columns))
       }
       throw ExitError(status: driver.run(historyName: "sandbox.history", suggestsHistory: true))
@@ -161,18 +163,6 @@ struct SandboxCommand: ParsableCommand {
       "这是你上次离开时的沙箱，已发生 \(count) 个事件。可用 undo 和 back 回到过去。\n")
     let advice = Text("To start over, quit and add --fresh.\n", "如需从头开始，请退出后加上 --fresh。\n")
     return (opened.note == nil ? state[language] : "") + advice[language]
-  }
-
-  private func greeting(_ setup: WorldSetup, _ language: Language) -> String {
-    guard setup.laboratory == nil else {
-      return Text(
-        "Two machines with two pods each, and nothing but their network. Try  on pod1 ping -c 1 10.244.2.3,  map,  or help; Ctrl-D leaves.\n",
-        "两台机器，各有两个 Pod，只有网络。可以试试 on pod1 ping -c 1 10.244.2.3、map 或 help；Ctrl-D 离开。\n")[language]
-    }
-    let count = setup.nodes.count
-    return Text(
-      "A cluster of \(count == 1 ? "one node" : "\(count) nodes"). Type kubectl, or help; Ctrl-D leaves.\n",
-      "一个有 \(count) 个节点的集群。输入 kubectl 或 help；Ctrl-D 离开。\n")[language]
   }
 
   /// Returns the world that `--world`, `--nodes`, `--kubernetes` and `--seed` describe.

@@ -29,6 +29,15 @@ enum BuiltInObjects {
     return advice(kind: request.kind, ObjectKey(namespace, request.name), api)
   }
 
+  /// The note for a list of the pods in `kube-system`, if a hidden control plane leaves it empty.
+  static func advice(aboutSystemPods request: Request, _ api: APIServer) -> Limitation? {
+    guard request.verb == .list, request.kind == Catalog.pods, request.namespace == "kube-system"
+    else { return nil }
+    let pods: [any Record] = api.store.tables[Catalog.pods].sorted()
+    if pods.contains(where: { $0.namespace == request.namespace }) { return nil }
+    return table["system pods", shownAs: "kube-system pods"]?.asAdvice
+  }
+
   /// The note for a binding to a default role that the simulation lacks.
   static func advice(aboutRoleOf record: any Record, _ api: APIServer) -> Limitation? {
     guard record is Object<RoleBinding> || record is Object<ClusterRoleBinding> else { return nil }

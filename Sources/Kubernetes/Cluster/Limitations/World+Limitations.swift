@@ -42,6 +42,9 @@ extension World {
       limitations.report(limitation)
     }
     if let advice = BuiltInObjects.advice(about: request, api) { limitations.report(advice) }
+    if controlPlane == nil, let advice = BuiltInObjects.advice(aboutSystemPods: request, api) {
+      limitations.report(advice)
+    }
     let isGKE = self.isGKE
     for index in index..<api.store.history.endIndex {
       let change = api.store.history[index]

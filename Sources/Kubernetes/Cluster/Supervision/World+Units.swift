@@ -63,6 +63,12 @@ extension World: UnitStatusEnvironment, ProgramNameSource {
     return machine != network?.fabric.router && host != Place.workstationName
   }
 
+  /// The names of a network lab's machines and pods, other than the workstation and the switch.
+  package var laboratoryHosts: (machines: [String], pods: [String]) {
+    let names: [String] = network?.fabric.spaces.map(\.name) ?? []
+    return (names.filter(isLaboratoryMachine), names.filter(isLaboratoryPod))
+  }
+
   func isLaboratoryPod(_ host: String) -> Bool {
     guard isLaboratory, let fabric = network?.fabric else { return false }
     if NamedNamespace.machine(inKey: host) != nil { return false }

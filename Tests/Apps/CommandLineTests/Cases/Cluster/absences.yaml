@@ -157,3 +157,9 @@
   - run: docker run --rm python:3.12 python3 -c 'import time; print("a", end=" "); time.sleep(1); print("b")'
     out: ^a b$
   - {run: "docker run --rm python:3.12 python3 -c 'import sys; sys.exit(\"giving up\")'", exit: 1, err: giving up}
+
+- id: an-empty-kube-system-names-another-world
+  source: https://kubernetes.io/docs/concepts/architecture/#control-plane-deployment-options
+  steps:
+  - {run: kubectl get pods -n kube-system, err: No resources found, notes: --world kubeadm}
+  - {run: kubectl get pods -n kube-system, err: No resources found}

@@ -15,7 +15,7 @@ topics:
   - {id: troubleshooting, name: {en: Troubleshooting, zh-Hans: 故障排查}}
   - {id: break-fix, name: {en: Break and fix, zh-Hans: 故障修复}, onRequest: true}
   - {id: break-fix-hard, name: {en: "Break and fix: two faults", zh-Hans: 故障修复：双重故障}, onRequest: true}
-# Domains and weights of the CKA and CKAD curricula, version 1.35: https://github.com/cncf/curriculum
+# Domains and weights of the CKA and CKAD curricula, version 1.37: https://github.com/cncf/curriculum
 exams:
   - id: cka
     domains:

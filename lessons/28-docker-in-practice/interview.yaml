@@ -126,8 +126,8 @@ questions:
     next:
       ask: {en: "What is Docker Content Trust?", zh-Hans: "什么是 Docker Content Trust？"}
       answer:
-        en: "It's Docker's original way to sign tags, based on Notary v1 and enabled with `DOCKER_CONTENT_TRUST=1`. Docker has announced its retirement, so I'd use Cosign for a new project."
-        zh-Hans: "这是 Docker 早期的标签签名机制，基于 Notary v1，用 `DOCKER_CONTENT_TRUST=1` 开启。Docker 已宣布停用，新项目我会选 Cosign。"
+        en: "It was Docker's original way to sign tags, based on Notary v1 and enabled with `DOCKER_CONTENT_TRUST=1`. Docker 29 removed it from the CLI, so I'd use Cosign."
+        zh-Hans: "这是 Docker 早期的标签签名机制，基于 Notary v1，用 `DOCKER_CONTENT_TRUST=1` 开启。Docker 29 已把它从 CLI 中移除，我会选 Cosign。"
 
   # https://docs.docker.com/reference/compose-file/volumes/
   # https://docs.docker.com/reference/cli/docker/compose/down/

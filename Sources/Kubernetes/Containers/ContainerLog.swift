@@ -79,7 +79,9 @@ package struct ContainerLog: Sendable {
   /// Reassembles pieces into lines, separately for each stream. A line has the time of the piece
   /// that completes it.
   /// - Parameter terminator: follows each line that is complete.
-  package static func lines(_ pieces: some Sequence<OutputPiece>, terminator: String = "") -> [OutputPiece] {
+  package static func lines(_ pieces: some Sequence<OutputPiece>, terminator: String = "")
+    -> [OutputPiece]
+  {
     var lines: [OutputPiece] = []
     var unfinished: [(stream: OutputPiece.Stream, text: String, at: Instant)] = []
     for piece in pieces {

@@ -35,7 +35,9 @@ struct SandboxGreeting {
 
   private static func laboratory(_ world: World) -> [Text] {
     let (machines, pods) = world.laboratoryHosts
-    var lines: [Text] = [list(Text("A network without a cluster. Machines", "只有网络，没有集群。机器"), machines)]
+    var lines: [Text] = [
+      list(Text("A network without a cluster. Machines", "只有网络，没有集群。机器"), machines)
+    ]
     if !pods.isEmpty { lines.append(list(Text("Pods", "Pod"), pods)) }
     let command: String = "on \(pods.first ?? machines.first ?? "HOST") ip addr"
     return lines + [

@@ -23,7 +23,8 @@ enum BridgeControl {
     return 0
   }
 
-  private static let usage: String = "Usage: brctl { addbr | delbr | addif | delif | show | showmacs } ..."
+  private static let usage: String =
+    "Usage: brctl { addbr | delbr | addif | delif | show | showmacs } ..."
 
   private static func device(_ name: String, _ host: inout HostSystem) throws(Interruption)
     -> Device?
@@ -68,7 +69,8 @@ enum BridgeControl {
   }
 
   /// The forwarding database, without the bridge's own address (br_fdb_fillbuf).
-  private static func showAddresses(of name: String, _ host: inout HostSystem) throws(Interruption) {
+  private static func showAddresses(of name: String, _ host: inout HostSystem) throws(Interruption)
+  {
     let view: HostView = try host.view()
     guard let bridge = view.space.device(named: name) else {
       throw host.fail("read of forward table failed: No such device")

@@ -8,7 +8,8 @@ struct KubeletDropIn {
 
   init(on host: String, _ env: some UnitEnvironment) {
     loaded = env.loadedDropIns[host] ?? KubeletStartup.dropInText
-    onDisk = KubeletStartup.text(of: KubeletStartup.dropIn, on: host, env) ?? KubeletStartup.dropInText
+    onDisk =
+      KubeletStartup.text(of: KubeletStartup.dropIn, on: host, env) ?? KubeletStartup.dropInText
   }
 
   var needsReload: Bool { loaded != onDisk }

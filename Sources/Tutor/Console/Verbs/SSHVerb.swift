@@ -38,7 +38,9 @@ struct SSHVerb: ConsoleVerb {
           "ssh: \(name) is ambiguous; use \(found.joined(separator: " or "))",
           "ssh：\(name) 有多个含义：请写 \(found.joined(separator: " 或 "))")[console.language])
     }
-    if let problem = login.portProblem ?? console.world.loginProblem(of: name, from: console.context.place) {
+    if let problem = login.portProblem
+      ?? console.world.loginProblem(of: name, from: console.context.place)
+    {
       return .refused(problem, exit: 255)
     }
     if let note = login.otherUser.flatMap(ShellLimitations.otherUser) { console.report(note) }

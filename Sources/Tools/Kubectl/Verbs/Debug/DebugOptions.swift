@@ -102,7 +102,9 @@ struct DebugOptions {
     spec["ephemeralContainers"] = nil
     if flags.isSet("share-processes") {
       spec["shareProcessNamespace"] = .bool(flags.bool("share-processes"))
-    } else if appliesProfile, flags.string("profile") != "legacy", !spec.has("shareProcessNamespace") {
+    } else if appliesProfile, flags.string("profile") != "legacy",
+      !spec.has("shareProcessNamespace")
+    {
       spec["shareProcessNamespace"] = true
     }
     if !flags.bool("same-node") { spec["nodeName"] = nil }

@@ -40,7 +40,16 @@ public final class CustomObject: Record {
 
   /// Validates the values that an update changes.
   public func validate(changesFrom old: CustomObject, _ errors: inout FieldErrors) {
-    definition.schema.validate(content, old: old.content, at: "", &errors)
+    validate(old: old.content, &errors)
+  }
+
+  func validate(old: Value?, _ errors: inout FieldErrors) {
+    definition.schema.validate(content, old: old, at: "", &errors)
+    // CEL rules run only on an object that fits its schema, and tolerate unchanged values.
+    guard errors.isEmpty, definition.resource.group == GatewayRules.group,
+      content["spec"] != old?["spec"]
+    else { return }
+    GatewayRules.validate(content, kind: definition.resource.kind, &errors)
   }
 
   public func setting(_ path: [String], to value: Value) -> CustomObject {

@@ -74,7 +74,7 @@ public struct CustomType: KindType {
   }
 
   public func validate(_ record: any Record, _ errors: inout FieldErrors) {
-    definition.schema.validate(object(record).content, at: "", &errors)
+    object(record).validate(old: nil, &errors)
   }
 
   public func validateUpdate(

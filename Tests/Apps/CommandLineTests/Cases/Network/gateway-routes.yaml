@@ -60,3 +60,26 @@
     out: ['^Cause: No ReferenceGrant lets HTTPRoute secure', '^Fix: Create a ReferenceGrant in bookshop']
     lacks: ['not\s+in\s+effect', '^Origin']
   - {run: why httproute/secure, out: '^Cause: No ReferenceGrant lets HTTPRoute secure'}
+
+- id: validation-rules
+  source: kubernetes-sigs/gateway-api, apis/v1/httproute_types.go and gateway_types.go
+  world: exam
+  steps:
+  - >-
+    make() { echo "{apiVersion: gateway.networking.k8s.io/v1, kind: $1, metadata: {name: try}, spec: $2}" | sed '1i---' | kubectl apply -f -; };
+    route() { make HTTPRoute "{rules: [$1]}"; }; listen() { make Gateway "{gatewayClassName: nginx, listeners: [$1]}"; }
+  - {run: "route '{backendRefs: [{name: a}]}'", exit: 1, err: 'spec.rules\[0\].backendRefs\[0\]: Invalid value.*Must have port'}
+  - {run: "route '{matches: [{path: {value: api}}]}'", exit: 1, err: must be an absolute path}
+  - {run: "route '{filters: [{type: URLRewrite}]}'", exit: 1, err: filter.urlRewrite must be specified}
+  - run: "route '{backendRefs: [{name: a, port: 80}], filters: [{type: RequestRedirect, requestRedirect: {scheme: https}}]}'"
+    exit: 1
+    err: must not be used together with backendRefs
+  - run: "route '{matches: [{path: {type: Exact}}], filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplacePrefixMatch, replacePrefixMatch: /}}}]}'"
+    exit: 1
+    err: exactly one PathPrefix match
+  - {run: "route '{backendRefs: [{name: a, port: 80}]}'", out: created}
+  - {run: "route '{backendRefs: [{name: b}]}'", exit: 1, err: Must have port}
+  - {run: "listen '{name: a, port: 80, protocol: HTTP}, {name: b, port: 80, protocol: HTTP}'", exit: 1, err: Combination of port}
+  - {run: "listen '{name: a, port: 80, protocol: HTTP, tls: {certificateRefs: [{name: c}]}}'", exit: 1, err: tls must not be specified}
+  - {run: "listen '{name: a, port: 443, protocol: HTTPS, tls: {mode: Terminate}}'", exit: 1, err: certificateRefs or options}
+  - {run: "listen '{name: a, port: 80, protocol: HTTP}, {name: b, port: 80, protocol: HTTP, hostname: b.example}'", out: created}

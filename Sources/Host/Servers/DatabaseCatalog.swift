@@ -23,6 +23,8 @@ package struct DatabaseCatalog: Sendable {
   package let accounts: [(user: String, password: String)]
   package var databases: [String] = []
   package var tables: [String] = []
+  /// PostgreSQL's tables outside the database that was last queried.
+  package var otherTables: [(name: String, database: String)] = []
   /// True if it started from existing data, so that the image skipped its initialization.
   package var isRestored: Bool = false
   package var isProtected: Bool = false

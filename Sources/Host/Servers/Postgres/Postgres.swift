@@ -5,7 +5,10 @@ import Tree
 /// PostgreSQL, together with the entrypoint script of its image. The first start requires a
 /// password. The server stores its tables in `PGDATA` and speaks version 3 of the wire protocol.
 struct Postgres: DatabaseServer {
-  private var database = SQLDatabase()
+  /// The databases that have been written to, by name.
+  private var databases: [String: SQLDatabase] = [:]
+  /// The database of the latest query.
+  private var latest: String?
   private let folder: String
   private var user: String
   /// The name of the database (`POSTGRES_DB`).
@@ -20,10 +23,22 @@ struct Postgres: DatabaseServer {
   static var isStateful: Bool { true }
   var memory: Int64 { 40 << 20 }
   var catalog: DatabaseCatalog {
-    DatabaseCatalog(
+    let current: String = latest ?? name
+    var catalog = DatabaseCatalog(
       product: .postgres, folder: folder, accounts: [(user, password)],
       databases: name == "postgres" ? [name] : [name, "postgres"],
-      tables: database.tables.map(\.name), isRestored: isRestored)
+      tables: databases[current]?.tables.map(\.name) ?? [], isRestored: isRestored)
+    for other in openDatabases where other != current {
+      catalog.otherTables += databases[other]?.tables.map { ($0.name, other) } ?? []
+    }
+    return catalog
+  }
+
+  /// The databases that accept connections.
+  private var openDatabases: [String] { [name] + ["postgres", "template1"].filter { $0 != name } }
+
+  private func file(of database: String) -> String {
+    folder + (database == name ? "/base/tables.sql" : "/base/\(database).sql")
   }
 
   init(_ host: inout ServerHost) throws(ServerHalt) {
@@ -151,7 +166,14 @@ struct Postgres: DatabaseServer {
           "改用 postgres:\(created)，或先导出数据再恢复到新的卷中"))
       throw .exit(1)
     }
-    database.restore((try? host.read(folder + "/base/tables.sql")) ?? "")
+    restoreAccount(&host)
+    for database in openDatabases {
+      databases[database, default: SQLDatabase()].restore(
+        (try? host.read(file(of: database))) ?? "")
+    }
+  }
+
+  private mutating func restoreAccount(_ host: inout ServerHost) {
     let stored: [String] = ((try? host.read(folder + "/base/pg_authid")) ?? "")
       .split(separator: "\n", maxSplits: 3, omittingEmptySubsequences: false).map(String.init)
     guard stored.count == 4 else { return }
@@ -210,7 +232,7 @@ struct Postgres: DatabaseServer {
       var ignored = PostgresMessages()
       let notes: Int = host.limitations.count
       // A real error ends the script, but a limit of the simulation does not.
-      if !query(statement, user, &ignored, &host), host.limitations.count == notes {
+      if !query(statement, in: name, &ignored, &host), host.limitations.count == notes {
         host.rejectInitialization(statement)
         throw .exit(3)
       }
@@ -301,7 +323,7 @@ struct Postgres: DatabaseServer {
           return .bytes(out.bytes, closes: true)
         }
       case UInt8(ascii: "Q") where session.isAdmitted:
-        query(String(decoding: body.dropLast(), as: UTF8.self), session.user, &out, &host)
+        query(String(decoding: body.dropLast(), as: UTF8.self), in: session.database, &out, &host)
       case UInt8(ascii: "X"):
         if !session.isAdmitted { host.refuse(.database(.login(user: session.user, password: ""))) }
         sessions[request.connection] = nil
@@ -324,7 +346,7 @@ struct Postgres: DatabaseServer {
         "password authentication failed for user \"\(session.user)\"", code: "28P01")
     } else if session.user != user {
       problem = SQLProblem("role \"\(session.user)\" does not exist", code: "28000")
-    } else if ![name, "postgres", "template1"].contains(session.database) {
+    } else if !openDatabases.contains(session.database) {
       problem = SQLProblem("database \"\(session.database)\" does not exist", code: "3D000")
     }
     if let problem {
@@ -349,13 +371,15 @@ struct Postgres: DatabaseServer {
   /// Returns false if a statement has failed.
   @discardableResult
   private mutating func query(
-    _ text: String, _ requestedUser: String, _ out: inout PostgresMessages, _ host: inout ServerHost
+    _ text: String, in databaseName: String, _ out: inout PostgresMessages, _ host: inout ServerHost
   ) -> Bool {
     var hasSucceeded: Bool = true
     let facts = SQLDatabase.Facts(
-      user: requestedUser, database: name,
+      user: user, database: databaseName,
       version: "PostgreSQL \(version) on x86_64-pc-linux-gnu, compiled by gcc 12.2.0, 64-bit",
-      now: HTTPDate(host.time.seconds).dashed + "+00")
+      now: HTTPDate(host.time.seconds).dashed + "+00", databases: openDatabases + ["template0"])
+    latest = databaseName
+    var database: SQLDatabase = databases[databaseName] ?? SQLDatabase()
     let before = database
     for statement in SQLDatabase.statements(text) {
       do throws(SQLProblem) { out.add(try database.run(statement, facts)) } catch {
@@ -379,7 +403,8 @@ struct Postgres: DatabaseServer {
       host.refuse(.database(.noData))
     }
     host.files = host.files.seen(by: account)
-    if database != before { try? host.write(folder + "/base/tables.sql", database.dump) }
+    databases[databaseName] = database
+    if database != before { try? host.write(file(of: databaseName), database.dump) }
     out.add("Z", [UInt8(ascii: "I")])
     return hasSucceeded
   }

@@ -51,8 +51,7 @@ struct SQLDatabase: Hashable, Sendable {
     func table(_ name: String, _ columns: [String], _ rows: [[String?]]) -> Table {
       Table(name: name, columns: columns.map { Column(name: $0, type: "text") }, rows: rows)
     }
-    let names =
-      ["postgres", "template0", "template1"].filter { $0 != facts.database } + [facts.database]
+    let names: [String] = facts.databases.sortedByBytes()
     return SQLDatabase(tables: [
       table(
         "pg_database", ["datname", "datdba", "encoding", "datcollate", "datctype"],
@@ -69,6 +68,8 @@ struct SQLDatabase: Hashable, Sendable {
     let database: String
     let version: String
     let now: String
+    /// The names for `pg_database`.
+    var databases: [String] = []
     var isMySQL = false
     /// Other values that statements can select, keyed by expression, such as `@@server_id`.
     var others: [String: String] = [:]

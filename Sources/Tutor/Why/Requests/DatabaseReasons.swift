@@ -220,6 +220,17 @@ struct DatabaseReasons {
 
   private func table(_ name: String) -> Reason? {
     guard !catalog.tables.contains(name) else { return nil }
+    if let home = catalog.otherTables.first(where: { $0.name == name })?.database {
+      return Reason(
+        asker.subject, .missing(.object(kind: "table", name: name)),
+        Text(
+          "The table \(name) is in the database \(home), but the client is connected to another one",
+          "表 \(name) 在数据库 \(home) 中，但客户端连接的是另一个数据库"),
+        fix: Text(
+          "Connect to \(home), as with psql -d \(home)", "连接到 \(home)，例如使用 psql -d \(home)"),
+        evidence: world.execEvidence(
+          "psql -U \(catalog.accounts.first?.user ?? "") -d \(home) -c '\\dt'", at: place))
+    }
     let others: Text =
       catalog.tables.isEmpty
       ? Text(", nor any other", "，也没有其他表")

@@ -54,3 +54,17 @@
   - docker exec cache redis-cli set a 1 ex 100
   - docker exec cache redis-cli mset a 2
   - {run: docker exec cache redis-cli ttl a, out: '-1$'}
+
+- id: a-table-is-in-one-database
+  source: https://www.postgresql.org/docs/current/manage-ag-overview.html
+  world: single
+  steps:
+  - docker run -d --name db -e POSTGRES_PASSWORD=pw -e POSTGRES_DB=shop postgres:16
+  - docker exec db psql -U postgres -d shop -c 'create table items (id int)'
+  - docker exec db psql -U postgres -c 'create table notes (id int)'
+  - {run: "docker exec db psql -U postgres -c 'select * from items'", exit: 1, err: does not exist}
+  - {run: why, out: 'database\s+shop'}
+  - docker restart db
+  - {run: "docker exec db psql -U postgres -d shop -c '\\dt'", out: items, lacks: notes}
+  - {run: "docker exec db psql -U postgres -c '\\dt'", out: notes, lacks: items}
+  - {run: "docker exec db psql -U postgres -c '\\l'", out: [shop, template0]}

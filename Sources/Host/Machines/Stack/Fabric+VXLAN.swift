@@ -75,7 +75,7 @@ extension Fabric {
     return UInt16(32_768 + mixer.below(28_232))
   }
 
-  func hasTunnelSocket(port: UInt16, _ here: NamespaceID) -> Bool {
+  package func hasTunnelSocket(port: UInt16, _ here: NamespaceID) -> Bool {
     tunnels(withSocketIn: here).contains {
       self[$0]?.tunnel?.port == port && self[$0]?.isUp == true
     }

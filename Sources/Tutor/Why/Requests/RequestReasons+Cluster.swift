@@ -178,6 +178,7 @@ extension RequestReasons {
     let sentence = Text(
       "\(site) drops the packet for \(target): \(drop.reason)",
       "\(site) 丢弃了发往 \(target) 的数据包：\(drop.reason.chinese)")
+    if let tunnel = blockedTunnel(drop, on: site) { return [tunnel] }
     let targetNode = investigation.all(Pod.self).first { $0.status.podIP == target }?.spec.nodeName
     switch drop.reason {
     case .cableUnplugged, .partition, .chainPolicy, .rule, .forwardingDisabled:
@@ -193,5 +194,29 @@ extension RequestReasons {
         [.machine(targetNode ?? machine)] + agents.map { .component($0) }
       return [Reason(subject, .symptom, sentence).blocked(by: blockers)]
     }
+  }
+
+  /// Nil unless a node's firewall has stopped a VXLAN packet.
+  private func blockedTunnel(_ drop: DropObservation, on node: String) -> Reason? {
+    guard let flow = drop.flow, flow.transport == "UDP",
+      world.network?.fabric.hasTunnelSocket(port: flow.port, drop.namespace) == true
+    else { return nil }
+    let evidence: Evidence
+    switch drop.reason {
+    case .chainPolicy(let table, let chain):
+      evidence = .on(node, "sudo iptables -t \(table) -S \(chain)", shows: "-P \(chain) DROP")
+    case .rule(let table, let chain):
+      evidence = .on(node, "sudo iptables -t \(table) -S \(chain)", shows: "-j DROP")
+    case .rejected: evidence = .on(node, "sudo iptables -S", shows: "-j REJECT")
+    default: return nil
+    }
+    return Reason(
+      subject, .denied(.network),
+      Text(
+        "The firewall of \(node) blocks the VXLAN tunnel between the nodes, on UDP port \(flow.port): \(drop.reason)",
+        "\(node) 的防火墙阻断了节点之间的 VXLAN 隧道（UDP 端口 \(flow.port)）：\(drop.reason.chinese)"),
+      fix: Text(
+        "Accept UDP port \(flow.port) between the nodes", "在节点之间放行 UDP 端口 \(flow.port)"),
+      evidence: [evidence])
   }
 }

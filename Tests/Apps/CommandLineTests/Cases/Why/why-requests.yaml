@@ -94,3 +94,16 @@
     - docker stop blog
     - {run: docker exec shell wget -qO- blog, exit: 1}
     - {run: why, out: Container blog is not running}
+
+- id: a-firewall-blocks-the-tunnel
+  source: https://github.com/flannel-io/flannel/blob/master/Documentation/troubleshooting.md
+  world: kubeadm
+  steps:
+  - >-
+    kubectl run far --image=nginx --overrides='{"spec":{"nodeName":"node-2"}}'
+  - on node-2 iptables -A INPUT -p udp --dport 8472 -j REJECT
+  - &far-ping {run: 'on node-1 ping -c1 $(kubectl get pod far -o jsonpath={.status.podIP})', exit: 1}
+  - {run: why, out: ['Cause:', 'VXLAN', 'port\s+8472', REJECT]}
+  - on node-2 iptables -I INPUT -p udp --dport 8472 -j DROP
+  - *far-ping
+  - {run: why, out: ['Cause:', 'port\s+8472', 'DROP']}

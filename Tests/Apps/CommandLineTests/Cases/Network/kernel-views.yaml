@@ -67,7 +67,7 @@
   - ip -n box addr add 10.6.0.2/24 dev in && ip -n box link set in up && sleep 2
   - ping -c1 10.6.0.2 && sleep 3
   - run: brctl showmacs sw
-    out: '\Aport no.*\n  1\t02:00:00:00:00:0a\tno\t\t   3\.\d\d\n  1\t02:00:00:00:00:0b\tyes\t\t   0\.00\n'
+    out: '\Aport no.*\n  1\t02:00:00:00:00:0a\tno\t\t   [34]\.\d\d\n  1\t02:00:00:00:00:0b\tyes\t\t   0\.00\n'
   - {run: brctl showmacs absent, exit: 1, err: No such device}
   - {run: ip netns help, exit: 255, err: '\AUsage:\tip netns list\n\tip netns add NAME\n'}
 

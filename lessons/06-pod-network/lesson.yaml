@@ -39,7 +39,7 @@ steps:
     kind: predict
     picture: nodes addresses
     result: pod/pod1 sandbox commands
-    mark: [eth0@]
+    mark: [eth0]
     form: number
     claims:
       - {lines: on node1 ip -o link, equals: 6}

@@ -144,7 +144,7 @@ revisions:
   - {subject: lesson-persistent-volumes, number: 1, releases: ["0.9.0","0.10.0"], contents: ["d954ad410aa9159b3194ed8903a94564","68f41d5fb8c9f819de04dc5d902f9da5"]}
   - {subject: lesson-gateway-api, number: 1, releases: ["0.9.0","0.10.0"], contents: ["06dee693b28b98e1ef61a83f28d1fccc","2c448670099c10c466ef9c7f1b936369","631cb84b763fae87c603e17ebef1434a","bab1a5e9337c143f6b8bfd04d04d7560"]}
   - {subject: lesson-build-a-cluster, number: 1, releases: ["0.9.0","0.10.0"], contents: ["e4bef24d20d4d0732a0339a6133975fa","21b3d5592df29b60f480fa3b7c673994","95a4854808779169adf6b2143aaeac04"]}
-  - {subject: lesson-exam-technique, number: 1, releases: ["0.9.0","0.10.0"], contents: ["435868af064b253ebf118aab04ec4b05","11e124b6fe68d3b5a232f6f0d1e9c52a","a59dfce97ff415f51c076239fc63297b"]}
+  - {subject: lesson-exam-technique, number: 1, releases: ["0.9.0","0.10.0"], contents: ["435868af064b253ebf118aab04ec4b05","11e124b6fe68d3b5a232f6f0d1e9c52a","d28cab9f390599ffd2de8b2fcd118ebb"]}
   - {subject: exam, number: 13, releases: ["0.9.0"], contents: ["28d0a1b596e4684b72f421946dd0a611"]}
   - {subject: interview, number: 12, releases: ["0.9.0"], contents: ["2d2a9aa7aaf5b002964a3b4624f8e4a1"]}
   - {subject: quiz, number: 14, releases: ["0.9.0"], contents: ["314d992fb765a4ccc9f794f7e37a2138"]}
@@ -162,9 +162,10 @@ revisions:
   - {subject: lesson-cluster-maintenance, number: 5, releases: ["0.10.0"], contents: ["f610922744cd95704c828ce9916e22d2"]}
   - {subject: lesson-troubleshooting, number: 10, releases: ["0.10.0"], contents: ["a68408320bc0aaf94bf60a630408b780"]}
   - {subject: exam, number: 14, releases: ["0.10.0"], contents: ["b486c642555eda7c8470c5d6b127ec54"]}
-  - {subject: lesson-docker-and-kubernetes, number: 12, releases: ["0.10.0"], contents: ["6de3e48a8c1462f96e194dd93f05fc07","65252030a626875b3e2b64dd5fc05287"]}
+  - {subject: lesson-docker-and-kubernetes, number: 12, releases: ["0.10.0"], contents: ["6de3e48a8c1462f96e194dd93f05fc07","babc681463420a7be4243e5ada544803"]}
   - {subject: lesson-flannel, number: 14, releases: ["0.10.0"], contents: ["fa4f55a8ca7dfeb88ff1f282fdc355de","66c83ac995e0f9812417706fee1a43a8"]}
   - {subject: lesson-network-by-hand, number: 1, releases: ["0.10.0"], contents: ["829c84a00ae7f0dfa29fff326fccc34d"]}
   - {subject: quiz, number: 16, releases: ["0.10.0"], contents: ["e220b57bf18933d7c1ab7f6a1b82e8eb"]}
   - {subject: interview, number: 14, releases: ["0.10.0"], contents: ["36b5a2ab1f5bc3ba6bd251634f318557","61ac8d0291447040ca604b8638b28186"]}
   - {subject: quiz, number: 17, releases: [], contents: ["6dd30fc158d860daa3d2b97367f7d940"]}
+  - {subject: lesson-pod-network, number: 12, releases: [], contents: ["61b94d6f278a6381705efb20cd259956"]}

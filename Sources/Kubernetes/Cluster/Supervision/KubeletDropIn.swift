@@ -31,7 +31,7 @@ extension World {
 extension System {
   /// Runs `systemctl daemon-reload` on the program's machine.
   package mutating func reloadUnits() throws(Halt) {
-    guard let name = machineName else { return }
+    guard let name = machineName, outdatedKubeletCommand() != nil else { return }
     _ = try perform(.reloadUnits(host: name))
   }
 

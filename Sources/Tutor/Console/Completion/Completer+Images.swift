@@ -38,6 +38,10 @@ extension Completer {
       let isMonth: Bool = repository.hasSuffix("ubuntu:") && start.hasSuffix(".")
       return (isMonth ? ["04", "10"] : (0...70).map { "\($0)" }).map { start + $0 }.filter(exists)
     }
+    // Ubuntu has no tag for a year alone.
+    if repository.hasSuffix("ubuntu:"), start.isEmpty {
+      return (names + (0...70).flatMap { versions("\($0).") }).map { repository + $0 }
+    }
     // Offers MAJOR.MINOR versions, unless there are too many of them.
     let short: [String] = versions(start) + versions(start + "v")
     let long: [String] = short.flatMap { version -> [String] in

@@ -19,6 +19,9 @@ enum ImagePlausibility {
     var words: ArraySlice<Substring> = tag.split(separator: "-", omittingEmptySubsequences: false)[
       ...]
     if let version = words.first.flatMap({ ImageTags.Version($0.utf8) }) {
+      // Ubuntu releases only in April and October.
+      let isDate: Bool = [".04", ".10"].contains { words.first?.hasSuffix($0) == true }
+      if recipe.tags.dates != nil, !isDate { return false }
       let series = recipe.tags.series.filter { !isOfficial || $0.hasVPrefix == version.hasVPrefix }
       let isUnversioned: Bool = recipe.tags.series.isEmpty && !isOfficial
       guard isUnversioned || isNear(version, series) else { return false }

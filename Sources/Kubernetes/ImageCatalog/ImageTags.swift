@@ -16,7 +16,7 @@ struct ImageTags: Sendable {
   private var prereleases: [String] = []
 
   /// If set, a version must be spelled as one of these, because it is a date and not a series.
-  private var dates: [String]?
+  private(set) var dates: [String]?
   /// The newest tag, for an add-on.
   private(set) var newestPublished: String?
 

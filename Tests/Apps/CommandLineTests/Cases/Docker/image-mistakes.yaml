@@ -59,9 +59,9 @@
   world: single
   steps:
   - docker pull ubuntu:20.04 && docker pull ubuntu:jammy
-  - {run: 'docker pull ubuntu:20.4', exit: 1, err: not found, notes: 'ubuntu:20.4'}
-  - {run: 'docker pull ubuntu:22.03', exit: 1, err: not found, notes: 'ubuntu:22.03'}
-  - {run: 'docker pull ubuntu:22', exit: 1, err: not found, notes: 'ubuntu:22'}
+  - {run: 'docker pull ubuntu:20.4', exit: 1, err: not found}
+  - {run: 'docker pull ubuntu:22.03', exit: 1, err: not found}
+  - {run: 'docker pull ubuntu:22', exit: 1, err: not found}
 
 - id: mysql-cannot-downgrade
   source: https://dev.mysql.com/doc/refman/8.0/en/downgrading.html

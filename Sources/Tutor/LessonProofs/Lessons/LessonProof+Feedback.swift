@@ -34,8 +34,9 @@ extension LessonProof {
     guard let longest = answers.max(by: { length($0) < length($1) }) else { return }
     let typed: String = longest.first ?? String((truth.first.flatMap { Int($0) } ?? 0) + 1)
     var copy: Walkthrough = asking
+    // A pipe gets every detail of a hop, but only a terminal has a height.
+    copy.sessionSettings.isTerminal = true
     let spans: [Span] = copy.run("answer " + typed) { Console.noDisk($0) }
-    // The feedback and the outcome must fit. The verdict above them may scroll off.
-    checkScreen(spans, copy, extraRows: 1)
+    checkScreen(spans, copy)
   }
 }

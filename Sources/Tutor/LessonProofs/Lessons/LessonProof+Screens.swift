@@ -20,9 +20,7 @@ extension LessonProof {
   private static let plainOutputRows: Int = 5
 
   /// - Parameter walkthrough: the lesson after it has printed `spans`.
-  mutating func checkScreen(
-    _ spans: [Span], _ walkthrough: Walkthrough, needsMark: Bool = true, extraRows: Int = 0
-  ) {
+  mutating func checkScreen(_ spans: [Span], _ walkthrough: Walkthrough, needsMark: Bool = true) {
     var folding = RowFolding()
     let step = walkthrough.step
     // Lay out command output as the terminal would, and then count the wrapped rows.
@@ -38,7 +36,7 @@ extension LessonProof {
     let location = "\(step.id) (\(walkthrough.language.rawValue), \(Self.name(of: walkthrough)))"
     count("screens")
     checkPicture(walkthrough)
-    let limit = Self.rows - (walkthrough.pastPauses.count == 1 ? Self.remarkRows : 0) + extraRows
+    let limit = Self.rows - (walkthrough.pastPauses.count == 1 ? Self.remarkRows : 0)
     if rows > limit {
       fail(
         as: .style, step.line,

@@ -9,6 +9,11 @@ struct LinesCheck: CheckType {
   let line: String
   let comparison: Comparison
 
+  init(line: String, comparison: Comparison) {
+    self.line = line
+    self.comparison = comparison
+  }
+
   init(_ entry: Entry, key: String) throws(LessonProblem) {
     line = try entry.required(key).string()
     comparison = try Comparison(entry)

@@ -5,6 +5,7 @@ import Tree
 /// `output`: compares a command's output.
 struct OutputCheck: CheckType {
   static let keys: [String] = ["output"]
+  private static let lineCounter: String = " | wc -l"
 
   let line: String
   let comparison: Comparison
@@ -21,6 +22,11 @@ struct OutputCheck: CheckType {
   }
 
   func differences(in judged: JudgedState, _ cache: inout OutputCache) -> [Difference] {
+    if line.hasSuffix(Self.lineCounter) {
+      let counted = LinesCheck(
+        line: String(line.dropLast(Self.lineCounter.count)), comparison: comparison)
+      return counted.differences(in: judged, &cache)
+    }
     let output: Value = .string(judged.result(of: line, for: comparison, &cache))
     return [
       Difference(

@@ -67,10 +67,23 @@ extension Walkthrough {
       .filter { shown in step.marks.contains { shown.contains($0) } }
     let markedWords = Set<Substring>(markedLines.flatMap { $0.split(separator: " ") })
     let marked: [VisibleChange] = changes.filter { markedWords.contains($0.subject.name[...]) }
+    if let causes = causesOfFailure(in: closed, about: relevant) { return causes }
     let candidates: [VisibleChange] = [marked, relevant].first { !$0.isEmpty } ?? changes
     return snapshot.mostSignificant(of: candidates).map {
       snapshot.causes(of: $0, shownBy: observation.flatMap { onlyObserves($0) ? $0 : nil })
     }
+  }
+
+  /// Explains the experiment's last failed line that names the subject of one of `changes`.
+  private func causesOfFailure(in closed: ClosedQuestion, about changes: [VisibleChange])
+    -> Outcome?
+  {
+    let names = Set<Substring>(changes.map { $0.subject.name[...] })
+    let failure: EndedLine? = console.snapshot.endedLines.last {
+      $0.hasFailed && closed.question.experiment.contains($0.text)
+        && !names.isDisjoint(with: $0.text.split(separator: " "))
+    }
+    return failure.flatMap(console.snapshot.causes(ofResultOf:))
   }
 
   /// The line of the experiment or the walk that showed the result. It may also show other things,

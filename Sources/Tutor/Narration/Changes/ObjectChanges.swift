@@ -33,7 +33,9 @@ package struct ObjectChanges {
           schedulerBypassReason)
       ]
     }
-    guard let new = write.new else { return [deletion(of: old).because(reclaimReason)] }
+    guard let new = write.new else {
+      return [deletion(of: old).because(reclaimReason ?? claimReleaseReason)]
+    }
     if let old = old as? Object<Pod>, let new = new as? Object<Pod> {
       return metadata(old, new) + pod(old, new) + (isByCommand ? spec(old.tree, new.tree) : [])
     }
@@ -92,6 +94,15 @@ package struct ObjectChanges {
     else { return nil }
     return Text(
       "Its claim is gone, and its reclaim policy is Delete.", "对应的 PVC 已删除，而该卷的回收策略是 Delete。")
+  }
+
+  /// Explains the end of a claim whose deletion was blocked by a pod; nil for other writes.
+  private var claimReleaseReason: Text? {
+    guard let claim = write.old as? Object<PersistentVolumeClaim>, !isByCommand,
+      claim.isBeingDeleted
+    else { return nil }
+    return Text(
+      "Its deletion was requested earlier, and no pod uses it now.", "此前已请求删除它，而现在没有 Pod 使用它。")
   }
 
   private func deletion(of old: any Record) -> VisibleChange {

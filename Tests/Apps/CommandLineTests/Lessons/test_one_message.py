@@ -44,8 +44,13 @@ def test_a_lookup_after_a_question_still_searches_the_course():
 
 
 def test_why_invents_no_amount_and_no_fault():
-    assert "code 137 (out of memory)" in reply("6", "a", "why", lesson="images-and-containers")
+    assert "reached its limit of 64Mi" in reply("6", "a", "why", lesson="images-and-containers")
     assert "Cause:" not in reply("7", "a", "why", lesson="build-a-cluster")
+
+
+def test_why_does_not_blame_a_claims_deletion_on_its_last_user():
+    text = reply("reclaim", "skip", "", "a", "why", lesson="configuration-and-storage")
+    assert "Its deletion was requested earlier" in text
 
 
 def test_why_at_a_pause_answers_in_the_language_of_the_question():
@@ -143,7 +148,7 @@ def test_why_hides_credentials_in_helm_values():
     ("check", "expected"),
     [
         ({"output": "test -f a && echo same", "equals": "same"}, "[ ] Done Sample solution"),
-        ({"output": "kubectl get pods -o name | wc -l", "equals": 2}, "$ kubectl get pods -o name pod/web-"),
+        ({"output": "kubectl get pods -o name | wc -l", "equals": 2}, "$ kubectl get pods -o name # expected: 2 lines pod/web-"),
         (
             {"object": "deploy/web", "matches": {"$anyOf": [{"a": 1, "b": 2}, {"spec": {"replicas": 2}}]}},
             ".spec.replicas: expected 2, found 1",

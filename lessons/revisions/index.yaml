@@ -187,7 +187,7 @@ revisions:
   - {subject: lesson-kubelet, number: 10, releases: [], contents: ["a93039d270f02d0c8277d1b62a0ffaa8"]}
   - {subject: lesson-monitoring, number: 11, releases: [], contents: ["4c033e94b83b8de2aedf89c8aa83e08b"]}
   - {subject: lesson-build-a-cluster, number: 3, releases: [], contents: ["741b4a3410b24e4ce699ca35b9a4d072"]}
-  - {subject: lesson-access-control, number: 9, releases: [], contents: ["a842e662b752d7b60308813e85ada815"]}
+  - {subject: lesson-access-control, number: 9, releases: [], contents: ["a842e662b752d7b60308813e85ada815","025a816c58a57046343a086ad04fe79f"]}
   - {subject: lesson-troubleshooting, number: 11, releases: [], contents: ["89f1ad9a93211462d4e2e3d6e073d026"]}
   - {subject: quiz, number: 18, releases: [], contents: ["4fb674fd967685d685782503f7f023e5"]}
   - {subject: exam, number: 18, releases: [], contents: ["5deee0230fe685529ac54fae1837c0bf"]}

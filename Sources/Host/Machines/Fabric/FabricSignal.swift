@@ -56,6 +56,8 @@ package struct FabricOutput: Sendable {
   package var frames: [FrameObservation] = []
   /// Dropped packets. They are recorded even if frames are not being observed.
   package var drops: [DropObservation] = []
+  /// For each connection that a DNAT rule redirected: its first packet's lineage, and the new address.
+  package var redirections: [(lineage: UInt64, address: IPv4Address)] = []
   /// The results of calls that a `Waiter.outside` made.
   package var answers: [(token: UInt64, answer: HostAnswer)] = []
   /// Requests to servers whose responses are computed outside the fabric.

@@ -194,6 +194,7 @@ extension Fabric {
     case .source(let address, let isRandom):
       setTranslation(id, source: true, to: address, ports: nil, isRandom: isRandom, here)
     case .destination(let address, let ports):
+      if let address { outbox.redirections.append((packet.lineage, address)) }
       setTranslation(
         id, source: false, to: address ?? packet.destination, ports: ports, isRandom: false, here)
     case .redirect(let port):

@@ -19,6 +19,10 @@ package struct SentRequest: Sendable {
   package var arguments: [String] = []
   /// How far the client got: the name, address and port, and the failure or HTTP status.
   package var stages = RequestStages()
+  /// The tool's exit status; nil while it runs.
+  package var exitStatus: Int32?
+  /// The address that the last DNAT rule on the way chose, whether or not anything answered there.
+  package var endpoint: IPv4Address?
   package var server: (place: Place, port: UInt16)?, decision: ProxyDecision?
   package var refusal: ServerRefusal?
   /// The source address that the server saw.
@@ -74,6 +78,10 @@ package struct RouteQuery: Sendable {
 /// The latest request from each place, for `why`. Nothing in the simulation reads it.
 struct RecentRequests: Sendable {
   private static let limit: Int = 64
+  /// Beyond so many entries of `endpoints`, those of ended connections are dropped.
+  fileprivate static let endpointLimit: Int = 256
+  /// By the connection's lineage. A tool's first packet can precede its `beginRequest`.
+  fileprivate var endpoints: [UInt64: IPv4Address] = [:]
   fileprivate var running: [SentRequest] = []
   /// Finished requests in two lists, so that background traffic does not displace typed commands:
   /// index 0 for containers' own programs, and 1 for typed lines.
@@ -158,6 +166,19 @@ extension World {
     if let refusal = decision?.refusal { requests.running[index].refusal = refusal }
   }
 
+  mutating func noteEndpoint(_ address: IPv4Address, of lineage: UInt64) {
+    if requests.endpoints.count >= RecentRequests.endpointLimit + requests.running.count {
+      let open = Set<UInt64>(requests.running.compactMap(self.lineage))
+      requests.endpoints = requests.endpoints.filter { open.contains($0.key) }
+    }
+    requests.endpoints[lineage] = address
+  }
+
+  /// The lineage of a running request's current connection.
+  private func lineage(of request: SentRequest) -> UInt64? {
+    request.tool.flatMap { network?.fabric.processes[$0]?.stages.lineages.last }
+  }
+
   mutating func noteAPIRequest(_ exchange: APIExchange) {
     guard let index = sender(of: exchange.incoming) else { return }
     requests.running[index].follow(exchange.incoming.lineage)
@@ -191,9 +212,7 @@ extension World {
   /// The index in `requests.running` of the client that sent a request.
   private func sender(of incoming: ServiceRequest) -> Int? {
     guard incoming.lineage != 0 else { return nil }
-    return requests.running.lastIndex {
-      $0.tool.flatMap { network?.fabric.processes[$0]?.stages.lineages.last } == incoming.lineage
-    }
+    return requests.running.lastIndex { lineage(of: $0) == incoming.lineage }
   }
 
   /// A request updated with its tool's current progress, and with its pending upstream request.
@@ -202,6 +221,8 @@ extension World {
     guard let process = sent.tool.flatMap({ network?.fabric.processes[$0] }) else { return sent }
     sent.follow(process.stages.lineages.last)
     sent.stages = process.stages
+    sent.exitStatus = process.exitStatus
+    sent.endpoint = requests.endpoints[process.stages.lineages.last]
     sent.program = process.name
     sent.arguments = process.arguments
     if hops > 1, let next = requests.running.last(where: { $0.client == request.tool }) {

@@ -27,7 +27,8 @@ extension SentRequest {
       && place == other.place && program == other.program && stages.port == other.stages.port
       && stages.address == other.stages.address && stages.status == other.stages.status
       && stages.failure == other.stages.failure && decision?.host == other.decision?.host
-      && decision?.path == other.decision?.path
+      && decision?.path == other.decision?.path && endpoint == other.endpoint
+      && exitStatus == other.exitStatus
       && upstream.elementsEqual(other.upstream) { $0.isLike($1) }
   }
 }

@@ -40,6 +40,7 @@ extension World {
     for frame in out.frames { network?.frames.append(frame) }
     if !out.drops.isEmpty, network?.isObserved == true { network?.drops += out.drops }
     for drop in out.drops { record(.packetDropped(drop)) }
+    for (lineage, address) in out.redirections { noteEndpoint(address, of: lineage) }
     for edit in out.edits {
       record(.networkEdited(edit))
       followBridge(on: edit.machine)

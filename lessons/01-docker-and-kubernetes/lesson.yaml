@@ -498,7 +498,9 @@ steps:
   - id: same-plug
     kind: walk
     autostart: true
+    stage: customer request/svc/catalog nodes
     picture: nodes plain
+    before: kubectl expose deployment catalog --port=5678
     needs:
       - {count: deployments, equals: 6}
       - {object: deployment/web, path: .status.readyReplicas, equals: 2}
@@ -538,7 +540,7 @@ steps:
   - id: what-it-does
     kind: task
     picture: svc/catalog addresses
-    before: [plug node-2, sleep 60, kubectl expose deployment catalog --port=5678]
+    before: [plug node-2, sleep 60]
     needs:
       - {object: deployment/catalog, path: .spec.replicas, equals: 1}
     claims:

@@ -104,7 +104,6 @@ steps:
   - id: loopback
     kind: predict
     form: choice
-    result: text
     mark: [packet loss]
     needs: [*red-gateway, *red-address]
     fails: ["*ping*"]
@@ -192,7 +191,6 @@ steps:
   - id: forwarding
     kind: predict
     form: choice
-    result: text
     mark: [packet loss]
     before: on node1 sysctl -w net.ipv4.ip_forward=0
     needs: [*red-gateway, *blue-gateway, *blue-red]
@@ -271,7 +269,6 @@ steps:
   - id: green
     kind: predict
     form: choice
-    result: text
     mark: [packet loss]
     before:
       - on node2 ip netns add green
@@ -348,7 +345,6 @@ steps:
   - id: router
     kind: predict
     form: choice
-    result: text
     mark: [packet loss, Error]
     before:
       - on lan ip link set p2 nomaster
@@ -434,7 +430,6 @@ steps:
   - id: unused
     kind: predict
     form: choice
-    result: text
     mark: [packet loss]
     before:
       # Undoes the next task, for a learner who has run ahead.
@@ -586,6 +581,7 @@ steps:
 
   - id: real-repair
     kind: task
+    diagnosis: true
     points: 2
     background: on node-1 ip link set cni0 down
     claims: [{not: [&pods-ping {output: on red ping -c 1 -W 2 10.244.2.2, contains: 1 received}]}]

@@ -171,15 +171,13 @@ revisions:
   - {subject: lesson-configuration-and-storage, number: 10, releases: [], contents: ["04a7515925e3b4f510038b295741bc42","7289fe00cb05395f704e6ae149c77801"]}
   - {subject: lesson-clusters, number: 11, releases: [], contents: ["3bec6d6ad833cc6a55b2631597d1412c","3a3e23162d49338fa384f5faaf2e813e"]}
   - {subject: lesson-cluster-maintenance, number: 6, releases: [], contents: ["2944a4b6659155356f38a7cb089556db","54a2ab5d0b364a643310f810afb74c30"]}
-  - {subject: lesson-docker-and-kubernetes, number: 13, releases: [], contents: ["474c58b37c3ea278798172248c4d59dc"]}
   - {subject: lesson-workloads, number: 10, releases: [], contents: ["d58d3e2830e98d4d6ef715bc135fff59","fe99c88b131714b58327a16fb4d62a72"]}
   - {subject: lesson-manifests, number: 10, releases: [], contents: ["758220312e5de28a3064c8661a7bf142"]}
   - {subject: lesson-services, number: 12, releases: [], contents: ["d8c1e176c27f77728decf139a179ef3a"]}
-  - {subject: lesson-ingress, number: 12, releases: [], contents: ["bc39a5993c9932e57cfcd0f50684f6ae"]}
+  - {subject: lesson-ingress, number: 12, releases: [], contents: ["bc39a5993c9932e57cfcd0f50684f6ae","be5bff5d3f65d303cae0c474cff1cd77"]}
   - {subject: lesson-docker-in-practice, number: 3, releases: [], contents: ["58607c03c10a6b006e18d1079d961a9a"]}
   - {subject: lesson-jobs-and-quotas, number: 6, releases: [], contents: ["dcce0c673ed384e6333fa9b4a7e77621"]}
   - {subject: lesson-flannel, number: 15, releases: [], contents: ["6225c71a1468168443bbf490755e5197","ae52682a09f31e741b280ba10065dc95"]}
-  - {subject: lesson-network-by-hand, number: 3, releases: [], contents: ["56b11a4ec38765553bc05458d41f4e77"]}
   - {subject: lesson-load-balancers, number: 10, releases: [], contents: ["96dc368e0b679256b7dc79ae2109f5a3"]}
   - {subject: lesson-scheduler, number: 11, releases: [], contents: ["3aa379e3441cb769277051426118f104"]}
   - {subject: lesson-controller-manager, number: 11, releases: [], contents: ["9c8cb8926ceebaa6ba239127cedd8ffc"]}
@@ -191,3 +189,5 @@ revisions:
   - {subject: lesson-troubleshooting, number: 11, releases: [], contents: ["89f1ad9a93211462d4e2e3d6e073d026"]}
   - {subject: quiz, number: 18, releases: [], contents: ["4fb674fd967685d685782503f7f023e5"]}
   - {subject: exam, number: 18, releases: [], contents: ["5deee0230fe685529ac54fae1837c0bf"]}
+  - {subject: lesson-docker-and-kubernetes, number: 14, releases: [], contents: ["6b68e30e66cf3341be619bb36c233a6c"]}
+  - {subject: lesson-network-by-hand, number: 4, releases: [], contents: ["da7a45e5dc5fb0659c899ee10ad9d947"]}

@@ -68,11 +68,15 @@ extension FrameHistory {
   /// Returns the JSON value for a path of `ViewRoutes`, or nil if the path or its frame is unknown.
   ///
   /// - Parameter service: see `ViewFrame.streamedService`.
-  func value(at path: [String], streamingTo service: String? = nil) -> Value? {
+  /// - Parameter hasPrompt: see `ViewFrame.hasPrompt`.
+  func value(at path: [String], streamingTo service: String? = nil, hasPrompt: Bool = false)
+    -> Value?
+  {
     guard path.count >= 2, let number = Int(path[1]) else { return nil }
     let frames: [NumberedFrame] = entries.filter { $0.number <= number }.map(\.numbered)
     guard var last = frames.last, last.number == number else { return nil }
     last.frame.streamedService = service
+    last.frame.hasPrompt = hasPrompt
     switch (path[0], path.count) {
     case ("frames", 2):
       var tree: Value = last.tree

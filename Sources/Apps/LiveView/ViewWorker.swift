@@ -24,7 +24,9 @@ package final class ViewWorker: Sendable {
   ) throws(WebError) {
     let isAdded: Bool = add(yields) {
       let service: String? = request.fields["service"]?.string
-      if let value = frames.value(at: request.strings("path"), streamingTo: service) {
+      if let value = frames.value(
+        at: request.strings("path"), streamingTo: service, hasPrompt: true)
+      {
         request.respond(.json(value.json(escapingHTML: true), status: 200))
       } else {
         request.respond(WebError.notFound.response(in: request.language))

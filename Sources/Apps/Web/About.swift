@@ -8,12 +8,12 @@
 // A frame (`ViewFrame`) is the state of a session after one input line, and a scene is one way to
 // draw a frame, such as the cluster or a packet's path. A walk is a lesson step in which the tutor
 // runs commands and pauses at chosen changes. Start with `ViewFrame`. `SessionLog` holds the tutor
-// page's text, `TranscriptPage` builds a replay page, and `WebPage` wraps every page.
+// page's text, `TranscriptPage` builds a replay page, and `WebPage` wraps every page. `ReaderScript`
+// is the data of a lesson on the static site.
 //
-// `Data/js/graph` has its own layout code, because the dagre library neither fits a graph to a pane
-// nor keeps cards in place between frames. `bands.js` assigns each kind of card to a horizontal
-// band, `Grid` finds a free column, `Layout` stacks the rows, and `Places` remembers the positions
-// for the next frame.
+// In `Data/js/graph`, the browser lays out the cards. `Bands` sorts them into rows, `CardLayer` nests
+// their elements, and `Fitter` chooses how many fit the pane. The lines are then drawn between the
+// measured boxes.
 //
 // These rules apply to the front-end code:
 //

@@ -37,6 +37,8 @@ package struct ViewFrame: Sendable {
   /// The card ID of the Service for which the page wants a stream of sample requests. It is honored
   /// only in the sandbox.
   package var streamedService: String?
+  /// True if the page has a prompt, at which the picture's controls can type.
+  package var hasPrompt: Bool = false
 
   package init(_ session: any Session, input: String, previous: ViewFrame?) {
     number = previous.map { $0.number + 1 } ?? 0
@@ -92,10 +94,15 @@ package struct ViewFrame: Sendable {
     tree["objects"] = scenes.objects.tree
     tree["requests"] = .array(scenes.requests)
     let focus: Focus = focus
-    let sent: [RequestTally]? = focus.addsTraffic ? focus.traffic : focus.stage.goal?.requests
-    let ping: SentRequest? = sent?.map(\.request).last { $0.program == "ping" }
-    tree["packet"] = snapshot.packetScene(&cache, ping: scene == .packet ? ping : nil)
-    addPicture(to: &tree, in: snapshot, at: snapshot.steppedChange)
+    // The latest ping that was typed, or else that of the task's first goal.
+    let sent: [RequestTally]? =
+      focus.addsTraffic ? focus.traffic?.reversed() : focus.stage.goal?.requests
+    let ping: SentRequest? = sent?.map(\.request).first { $0.program == "ping" }
+    tree["packet"] = snapshot.packetScene(
+      &cache, ping: scene == .packet ? ping : nil, hasOpenTask: focus.stage.hasOpenTask)
+    let graph: CardGraph = Illustrator(snapshot, focus.at(snapshot.steppedChange)).graph
+    graph.write(to: &tree)
+    if hasPrompt { tree["controls"] = controls(of: graph, scenes) }
     let illustrator = Illustrator(snapshot, Focus())
     let created: [VisibleChange.Subject] =
       visibleStart.map { snapshot.creations(since: $0.console.snapshot) } ?? []
@@ -114,6 +121,21 @@ package struct ViewFrame: Sendable {
     tree["pause"] = session.asLesson?.shownWalkPause.map { .string($0.id) }
     changes?.add(to: &tree, language)
     return tree
+  }
+
+  /// `PictureControls` in `Data/js/types/viewer.d.ts`; nil in an exam, or while a cause is withheld.
+  private func controls(of graph: CardGraph, _ scenes: Scenes) -> Value? {
+    guard !session.mode.isRestricted, !snapshot.hidesCauses else { return nil }
+    return [
+      "cards": snapshot.controls(pictured: graph.order, scenes),
+      "sleep": .string(snapshot.timeControlLine), "onlyInserts": .bool(isScored),
+    ]
+  }
+
+  /// True while a command can cost points.
+  private var isScored: Bool {
+    guard let lesson = session.asLesson else { return session.mode != .sandbox }
+    return !lesson.isOnDetour && !lesson.showsResult && lesson.lessonPosition?.step.points != 0
   }
 
   /// The terminal picture that stepping through time or along a packet trace prints, if any.

@@ -68,15 +68,6 @@ extension Snapshot {
     return found
   }
 
-  /// The namespace of kubectl's current context.
-  private var currentNamespace: String {
-    var look = ReadOnlyTrial(
-      "kubectl config view --minify -o 'jsonpath={..namespace}'", context, in: world)
-    guard case .readOnly = look.run(), look.exitStatus == 0 else { return "" }
-    let name: String = look.pieces.map(\.text).joined()
-    return name.isEmpty ? "default" : name
-  }
-
   /// Handles an ID of the form `KIND NAME@HOST`, `Host NAME` or `Container ID`.
   private func machineCandidates(_ id: String) -> Candidates? {
     let title = String(id.prefix { $0 != " " })

@@ -14,6 +14,8 @@ struct NetworkExcerpt {
   private static let machineLimit: Int = 6
   /// The most guest namespaces to draw on one machine.
   private static let namespaceLimit: Int = 4
+  /// The most routes and NAT rules to list for one namespace.
+  private static let ruleLimit: Int = 4
 
   private var spaces: [NetworkNamespace] = []
   /// How many pods and containers of each machine are not shown.
@@ -70,7 +72,9 @@ struct NetworkExcerpt {
   }
 
   /// `PacketNetwork` in `types/packet.d.ts`.
-  func tree(in world: World) -> Value {
+  ///
+  /// - Parameter hidesCauses: true to leave out the routes, and which devices are down.
+  func tree(in world: World, hidesCauses: Bool) -> Value {
     var panorama = Panorama(
       of: spaces, in: fabric, containers: world.dockerContainers, isClosed: true)
     for (index, thing) in panorama.things.enumerated() {
@@ -83,15 +87,60 @@ struct NetworkExcerpt {
           store.get(Pod.self, ObjectKey(parts[0], parts[1]))?.metadata.labels
         } else { StringMap?.none }
       if let labels { panorama.things[index].carried = labels }
+      if hidesCauses { panorama.things[index].interface?.isDown = false }
     }
     var tree = panorama.tree
     tree["switches"] = .array(
-      spaces.filter { $0.isSwitch && fabric.machines[$0.machine.index].namespace == $0.id }
+      spaces.filter { $0.isSwitch && isMachine($0) }
         .map { .string($0.name) })
     tree["omitted"] = .array(
       omitted.map { ["machine": .string($0.machine), "count": .int(Int64($0.count))] })
+    tree["routing"] = .array(
+      spaces.filter { !hidesCauses && ($0.netnsName != nil || isMachine($0)) }.map {
+        ["host": .string($0.name), "rules": .array(routingRules(of: $0).map(Value.string))]
+      })
     tree["omittedMachines"] = .int(Int64(omittedMachines))
     return tree
+  }
+
+  private func isMachine(_ space: NetworkNamespace) -> Bool {
+    fabric.machines[space.machine.index].namespace == space.id
+  }
+
+  /// The routes that were added to a namespace, and the NAT rules of its built-in chains.
+  private func routingRules(of space: NetworkNamespace) -> [String] {
+    // A machine has its default route from the start.
+    let added: [Route] = space.routes.filter {
+      $0.origin != .kernel && !(isMachine(space) && $0.destination.length == 0)
+    }
+    let routes: [String] = added.map { route in
+      let destination: String = route.destination.length == 0 ? "default" : "\(route.destination)"
+      guard route.kind == .unicast else { return route.kind.rawValue + " " + destination }
+      if let gateway = route.gateway { return "\(destination) via \(gateway)" }
+      return destination + " dev " + (space.devices[route.device]?.name ?? "")
+    }
+    let chains: [Netfilter.Chain] = space.netfilter?.tables.first { $0.name == "nat" }?.chains ?? []
+    let rules: [String] =
+      routes + chains.filter { $0.policy != nil }.flatMap(\.rules).compactMap(\.translation)
+    guard rules.count > Self.ruleLimit else { return rules }
+    return rules.prefix(Self.ruleLimit - 1) + ["…"]
+  }
+}
+
+extension Rule {
+  /// The target and the addresses of a NAT rule; nil for any other rule.
+  fileprivate var translation: String? {
+    let matches: [String] = [("-s", source), ("-d", destination)].compactMap { flag, range in
+      range.map { ($0.isInverted ? "! " : "") + "\(flag) \($0.value)" }
+    }
+    let action: String
+    switch target {
+    case .masquerade: action = "MASQUERADE"
+    case .source(let address, _): action = "SNAT \(address)"
+    case .destination(let address?, _): action = "DNAT \(address)"
+    default: return nil
+    }
+    return ([action] + matches).joined(separator: " ")
   }
 }
 

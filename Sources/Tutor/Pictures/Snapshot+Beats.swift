@@ -74,8 +74,8 @@ extension Snapshot {
       return Text("\(title) has \(progress) completions.", "\(title) 已完成 \(progress)。")
     }
     if record is Object<Service> {
-      let ready = Panorama.readyEndpoints(in: world.api, record.namespace)[sceneID(of: record)]
-      let count: Int = ready?.count ?? 0
+      let count: Int = readyCount(of: record) ?? 0
+      guard count != earlier?.readyCount(of: record) else { return nil }
       return Text(
         "\(title) has \(count) ready \(count == 1 ? "pod" : "pods").",
         "\(title) 有 \(count) 个就绪的 Pod。")
@@ -92,6 +92,13 @@ extension Snapshot {
         "\(title) 已发布\(update.chinese)，有 \(progress) 个 Pod 就绪。")
     }
     return Text("\(title) has \(progress) pods ready.", "\(title) 有 \(progress) 个 Pod 就绪。")
+  }
+
+  /// The number of a Service's ready endpoints; nil if it does not exist here.
+  private func readyCount(of service: any Record) -> Int? {
+    guard world.api.store.get(Service.self, service.key) != nil else { return nil }
+    return Panorama.readyEndpoints(in: world.api, service.namespace)[sceneID(of: service)]?.count
+      ?? 0
   }
 
   /// What is new in a Deployment's pod template; nil if nothing is.

@@ -22,10 +22,14 @@ extension Snapshot {
   }
 
   /// - Parameter ping: a request to draw on the network, unless a trace is under way.
-  package func packetScene(_ cache: inout SceneCache, ping: SentRequest? = nil) -> Value {
+  /// - Parameter hasOpenTask: true while a task is unsolved, so that a reply is no success.
+  package func packetScene(
+    _ cache: inout SceneCache, ping: SentRequest? = nil, hasOpenTask: Bool = false
+  ) -> Value {
     if let walk = listedTrace ?? traceWalk {
       return [
-        "network": NetworkExcerpt(walk.fabric, path: walk.namespaces).tree(in: world),
+        "network": NetworkExcerpt(walk.fabric, path: walk.namespaces).tree(
+          in: world, hidesCauses: hidesCauses),
         "trace": walk.tree(language, containers: world.dockerContainers),
         "position": .int(Int64(walk.position)),
       ]
@@ -35,14 +39,17 @@ extension Snapshot {
     guard world.network != nil || size <= Self.drawnNetworkLimit,
       let network = cache.network(of: world)
     else { return .null }
-    var tree: Value = ["network": network.tree(in: world), "trace": .null, "position": .int(0)]
-    tree["ping"] = ping.flatMap(path(of:))
+    var tree: Value = [
+      "network": network.tree(in: world, hidesCauses: hidesCauses), "trace": .null,
+      "position": .int(0),
+    ]
+    tree["ping"] = ping.flatMap { path(of: $0, hasOpenTask: hasOpenTask) }
     return tree
   }
 
   /// Traces a ping by sending it again in a copy of the world, because frames are not recorded.
   /// Returns nil if the result differs from the original's, or would show a withheld cause.
-  private func path(of ping: SentRequest) -> Value? {
+  private func path(of ping: SentRequest, hasOpenTask: Bool) -> Value? {
     var copy: World = world
     let size: Int? = ping.arguments.drop { $0 != "-s" }.dropFirst().first.flatMap { Int($0) }
     guard let space = copy.prepareNetwork(for: ping.arguments, at: ping.place, cause: nil),
@@ -55,8 +62,12 @@ extension Snapshot {
     let title: String = ping.place.machineName + ": " + ping.arguments.joined(separator: " ")
     var tree: Value = TraceWalk(trace.withoutResolutions, fabric, title: title, destination: nil)
       .tree(language, containers: world.dockerContainers)
-    tree["result"] = .string(
-      (isAnswered ? Text("The reply arrives.", "收到了应答。") : Text("No reply.", "没有应答。"))[language])
+    let reply: Text =
+      hasOpenTask
+      ? Text("The reply arrives, but the goal isn't met.", "收到了应答，但目标尚未达成。")
+      : Text("The reply arrives.", "收到了应答。")
+    tree["result"] = .string((isAnswered ? reply : Text("No reply.", "没有应答。"))[language])
+    tree["hasOpenTask"] = .bool(hasOpenTask)
     return tree
   }
 }

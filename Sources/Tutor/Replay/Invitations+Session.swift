@@ -3,14 +3,15 @@ import Console
 import Grades
 import LessonContent
 import Lessons
+import Pictures
 import Scoring
 import Simulation
 import Why
 
 // Collects, during a replay, the inputs that a course leads every student to type. Copy detection
 // ignores these *invited* inputs. `lines` holds the commands in the course's content, and `inputs`
-// the indexes of other invited inputs, such as answers and mistakes that have a hint
-// (`anticipates`).
+// the indexes of other invited inputs, such as answers, the commands of a picture's controls, and
+// mistakes that have a hint (`anticipates`).
 extension Invitations {
   /// Hint conditions are evaluated for only this many inputs, because that can take as long as the
   /// replay itself.
@@ -52,6 +53,10 @@ extension Invitations {
     }
     if isListed && Shortcut.listedCommands.isEnabled || Self.isForTutor(line, in: old)
       || old.answer(in: line) != nil
+    {
+      inputs.insert(index)
+    } else if !old.mode.isRestricted, line.hasPrefix("kubectl "),
+      old.console.snapshot.isControlLine(line)
     {
       inputs.insert(index)
     } else if index < Self.diagnosedInputs, new.asLesson?.anticipates(line, after: old) == true {

@@ -1,6 +1,6 @@
 """Measures the picture on a page, without asking the layout code."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 MEASURE = """(selector) => {
   const scene = document.querySelector(selector);
@@ -19,7 +19,7 @@ MEASURE = """(selector) => {
       }
     }
   }
-  // Boxes are in the layout's pixels, before the stage is magnified and centered.
+  // Boxes are in the layout's pixels, before the stage is magnified.
   const surface = scene.querySelector(".graph-surface");
   const origin = (surface || scene).getBoundingClientRect();
   const scale = surface ? new DOMMatrix(surface.style.transform).a : 1;
@@ -32,17 +32,11 @@ MEASURE = """(selector) => {
     scrolling: [scene, ...scene.querySelectorAll("*")].filter(isScrolling).map((it) => it.className),
     broken,
     scale,
-    pane: box(surface || scene),
     cards: Object.fromEntries(faces.map((it) => [it.dataset.id, box(it.parentNode)])),
-    linked: [...scene.querySelectorAll("[data-from]")].map((it) => it.dataset.from),
-    hasLatentLinks: scene.querySelector(".graph-line.is-latent") !== null,
-    labels: [...scene.querySelectorAll(".graph-label")].map(box),
+    lines: [...scene.querySelectorAll("[data-from]")].filter((it) => getComputedStyle(it).visibility === "visible")
+      .map(({ dataset }) => [dataset.from, dataset.to]),
   };
 }"""
-# The room between two cards for a line with its stop sign, and between two parts.
-LANE, PADDING = 47, 9
-# A link that is not drawn keeps the room for its label, of up to two lines.
-HIDDEN_LABEL = 40
 
 
 @dataclass
@@ -56,52 +50,14 @@ class Box:
         is_across = self.x <= other.x and other.x + other.w <= self.x + self.w
         return is_across and self.y <= other.y and other.y + other.h <= self.y + self.h
 
-    def meets(self, other, dx, dy):
-        is_across = self.x - dx < other.x + other.w and other.x < self.x + self.w + dx
-        return is_across and self.y - dy < other.y + other.h and other.y < self.y + self.h + dy
-
 
 class Screen:
     def __init__(self, page, selector=".viewer-scene:not([hidden])"):
         found = page.evaluate(MEASURE, selector)
-        self.scrolling, self.broken, self.pane = found["scrolling"], found["broken"], Box(*found["pane"])
+        self.scrolling, self.broken, self.scale = found["scrolling"], found["broken"], found["scale"]
         self.cards = {name: Box(*box) for name, box in found["cards"].items()}
-        self.labels = [Box(*box) for box in found["labels"]]
-        if found["hasLatentLinks"]:
-            self.labels.append(Box(0, 0, 0, HIDDEN_LABEL))
-        self.scale = found["scale"]
-        self.linked = set(found["linked"])
-
-    def parts(self, holder):
-        return [name for name in self.cards if self.holder(name) == holder]
+        self.lines = {tuple(ends) for ends in found["lines"]}
 
     def holder(self, name):
         around = [other for other, box in self.cards.items() if other != name and box.holds(self.cards[name])]
         return around[-1] if around else None
-
-    def place(self, name):
-        """A part's place is relative to its holder."""
-        holder = self.cards.get(self.holder(name), Box(0, 0, 0, 0))
-        return self.holder(name), self.cards[name].x - holder.x, self.cards[name].y - holder.y
-
-    def moved(self, before):
-        """Another magnification is another layout."""
-        if self.scale != before.scale:
-            return []
-        return [name for name in self.cards if name in before.cards and self.place(name) != before.place(name)]
-
-    def has_room(self, name, before):
-        """True if a card could have stayed. The cards of a row share their top, so the whole row needs the room."""
-        (holder, x, y), (old_holder, old_x, old_y), box = self.place(name), before.place(name), self.cards[name]
-        siblings = [self.cards[other] for other in self.parts(holder) if other != name]
-        bounds = self.cards[holder] if holder else replace(self.pane, h=self.pane.h - PADDING)
-        old = replace(box, x=box.x + old_x - x, y=box.y + old_y - y)
-        if x == old_x:
-            old = Box(bounds.x, old.y, bounds.w, max(it.h for it in [box, *siblings] if it.y == box.y))
-            siblings = [it for it in siblings if it.y != box.y]
-        is_under_title = holder and old.y < min(it.y for it in [box, *siblings])
-        # The control plane keeps a lane for the calls to its API server.
-        gap = LANE if holder in (None, "ControlPlane") or self.linked & set(self.parts(holder)) else PADDING
-        dx, dy = (max([0, *(getattr(it, side) for it in self.labels)]) + gap for side in "wh")
-        is_taken = is_under_title or any(old.meets(it, dx, dy) for it in siblings)
-        return holder == old_holder and bounds.holds(old) and not is_taken

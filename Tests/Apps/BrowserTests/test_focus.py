@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 from screens import Screen
 from test_player import convert, expect_position, record
-from test_scenes import POSITIONS, find, frame, marks, pod, show, start, thing
+from test_scenes import find, frame, marks, pod, show, start, thing
 from test_tutor import send, settle, url, visit  # noqa: F401
 
 BOXES = """() => [...document.querySelectorAll(".graph-face, .graph-label")].map((element) => {
@@ -23,15 +23,17 @@ def link(source, kind, target, **fields):
 
 
 def flatten(trees):
-    """The cards and links of trees, in which a card owns its `children` or has an `arrow` to them."""
-    cards, links = list(trees), []
-    for parent in cards:
-        links += parent.get("links", [])
-        for child in parent.get("children", []):
-            cards.append(child)
-            kind = "sends" if "arrow" in child else "owns"
-            links.append(link(parent["id"], kind, child["id"], label=child.get("arrow")))
-    return {"picture": cards, "links": links}
+    """The cards and links of trees. A card has a link to each child with an `arrow`, and contains the others."""
+    cards, links = [], []
+
+    def convert(tree):
+        children = tree.get("children", [])
+        linked = [it for it in children if "arrow" in it]
+        links.extend(tree.get("links", []) + [link(tree["id"], "sends", it["id"], label=it["arrow"]) for it in linked])
+        cards.extend([convert(it) for it in linked])
+        return {**tree, "parts": tree.get("parts", []) + [convert(it) for it in children if "arrow" not in it]}
+
+    return {"picture": [convert(it) for it in trees] + cards, "links": links}
 
 
 def card(kind, name, state="", **fields):
@@ -116,32 +118,18 @@ def test_pictures_fit_without_overlapping_or_folding(page, draw):
             assert page.evaluate(LEAST_TEXT) >= 12
 
 
-def test_cards_keep_their_columns_through_a_rollout(page, draw):
-    page.set_viewport_size({"width": 682, "height": 580})
-    frames = []
-    for index, (old, new) in enumerate([(3, 0), (3, 1), (2, 2), (1, 3), (0, 3)]):
-        sets = [replica_set("web-64b6646fff", "web:1", old), replica_set("web-7d9c5b8f4d", "web:2", new)]
-        pods = [it for owner in sets for it in owner["children"]]
-        for it in pods:
-            it["facts"].append({"label": "endpoint", "text": "not ready" if index % 2 else "ready"})
-        front = card("Service", "web", "10.96.0.1", links=[link("Service web", "sends", it["id"]) for it in pods])
-        picture = flatten([card("Deployment", "web", children=sets), front])
-        frames.append({**frame(1, []), **picture, "changeIndex": index - 1})
-    # The stage shrinks until the largest picture fits.
-    for data in frames:
-        page.evaluate("(frame) => scene.update(frame, null)", data)
-    seen = {}
-    for index in [0, 1, 2, 3, 4, 2, 0]:
-        page.evaluate("(frame) => scene.update(frame, null)", frames[index])
-        for name, position in page.evaluate(POSITIONS).items():
-            assert seen.setdefault(name, position[0]) == position[0]
-    assert len(seen) == 10
-    # Once every change has had its room, no row moves either.
-    places = {}
-    for data in frames + frames[::-1]:
-        page.evaluate("(frame) => scene.update(frame, null)", data)
-        for name, box in Screen(page, ".graph-scene").cards.items():
-            assert places.setdefault(name, (box.x, box.y)) == (box.x, box.y), name
+def test_a_pod_glides_from_one_owner_to_another(page, draw):
+    def picture(owner):
+        return [card("ReplicaSet", name, children=[running("a")] * (name == owner)) for name in ("old", "new")]
+
+    draw(picture("old"))
+    assert Screen(page, ".graph-scene").holder("Pod a") == "ReplicaSet old"
+    find(page, "Pod a").evaluate("(it) => (window.element = it)")
+    page.emulate_media(reduced_motion="no-preference")
+    moved = {**frame(2, []), **flatten(picture("new"))}
+    assert page.evaluate("(it) => (scene.update(it, null), element.parentNode.getAnimations().length)", moved) == 1
+    page.evaluate("document.getAnimations().forEach((it) => it.finish())")
+    assert Screen(page, ".graph-scene").holder("Pod a") == "ReplicaSet new"
 
 
 def test_requests_travel_hop_by_hop_and_show_their_shares(page, draw):
@@ -154,7 +142,7 @@ def test_requests_travel_hop_by_hop_and_show_their_shares(page, draw):
     width = "(it) => parseFloat(getComputedStyle(it).strokeWidth)"
     a, b, c = (page.locator(f'[data-to="Pod {it}"] .graph-stroke').evaluate(width) for it in "abc")
     assert a > b > c
-    assert "is stopped at c (1 request)" in find(page, "Service web").get_attribute("aria-label")
+    assert "is stopped at c (1 request)" in find(page, "Service web").get_attribute("aria-description")
     assert page.evaluate("document.getAnimations().length") == 0
     page.emulate_media(reduced_motion="no-preference")
     first, stopped = page.evaluate("""(frame) => {
@@ -177,15 +165,19 @@ def test_only_changed_values_are_marked_and_only_health_is_checked(page, draw):
     expect(find(page, "Node n")).to_have_attribute("aria-label", "Node n, cut off (problem)")
 
 
-def test_a_large_picture_folds_around_its_mark(page, draw):
+def test_a_large_picture_groups_the_pods_around_its_mark(page, draw):
     page.set_viewport_size({"width": 700, "height": 400})
     pods = [[running(f"web-{n}-{it}", isMarked=n == it == 9) for it in range(11)] for n in range(11)]
     draw([node(n, 50, pods[n]) for n in range(11)])
     expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=0.99)
-    assert page.locator(".overflows").count() == 0
-    page.locator(".graph-note button").first.click()
-    assert page.locator(".graph-pod").count() == 121
-    expect(find(page, "Pod web-9-9")).to_be_in_viewport(ratio=0.99)
+    assert sum(int(it.split()[0]) for it in page.locator(".is-group .graph-name").all_inner_texts()) == 120
+
+
+def test_a_picture_beyond_the_limit_folds_around_its_mark(page, draw):
+    draw([card("Secret", f"s{n}", isMarked=n == 70) for n in range(80)])
+    expect(find(page, "Secret s70")).to_be_in_viewport(ratio=0.99)
+    page.locator(".graph-note button").click()
+    assert page.locator(".graph-card").count() == 80
 
 
 def test_folding_keeps_a_blocked_request(page, draw):
@@ -276,7 +268,7 @@ def test_the_tutor_has_one_clock_one_picture_and_one_tab_stop(page, url):  # noq
     expect(copy).to_contain_text("Deployment web")
     assert copy.bounding_box()["height"] < 30
 
-    expect(page.locator('#scene-focus [tabindex="0"]')).to_have_count(1)
+    expect(page.locator('#scene-focus .graph-face[tabindex="0"]')).to_have_count(1)
     page.locator('#scene-focus [data-id="Deployment default/web"]').click()
     expect(page.get_by_role("group", name="YAML")).to_contain_text("kind: Deployment")
     page.keyboard.press("ArrowDown")

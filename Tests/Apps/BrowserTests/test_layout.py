@@ -20,21 +20,16 @@ def scrolls_sideways(page):
     return page.evaluate(OVERFLOW, "html, .tutor-log, .tutor-log pre, .tutor-dock")
 
 
-def test_text_wraps_tables_scroll_and_both_copy_as_printed(page, url):
+def test_a_commands_output_scrolls_as_one_block_and_copies_as_printed(page, url):
     visit(page, url, "sandbox")
-    enter(page, "kubectl run web --image=nginx:nope; sleep 20; kubectl describe pod web")
-    expect(page.locator(".line", has_text="Failed to pull image")).to_be_in_viewport(ratio=1)
-
-    enter(page, "kubectl get pods -A -o wide")
-    table = last_turn(page).locator(".prose-screen")
-    heights = table.locator(".table > span").evaluate_all("rows => rows.map(row => row.offsetHeight)")
-    assert len(heights) > 1 and max(heights) < 20
-    assert table.locator(".table").evaluate("it => it.scrollWidth > it.clientWidth")
-    assert table.evaluate(COPY) == table.text_content()
-
-    enter(page, "kubectl run ok --image=nginx --port=80 --expose; sleep 10")
-    enter(page, "load 20 ok")
-    expect(last_turn(page).locator(".table")).to_contain_text("100%")
+    for line in ["kubectl run web --image=nginx:nope; sleep 20; kubectl get events", "kubectl get pods -A -o wide"]:
+        enter(page, line)
+        screen = last_turn(page).locator(".prose-screen").last
+        output = screen.locator(".output")
+        assert output.evaluate("it => it.scrollWidth > it.clientWidth")
+        rows = output.evaluate("it => it.clientHeight / parseFloat(getComputedStyle(it).lineHeight)")
+        assert round(rows) == len(output.text_content().splitlines()) > 1
+        assert screen.evaluate(COPY) == screen.text_content()
 
     text = "a:   " + "word " * 40 + "end\n\n    b"
     enter(page, f"echo '{text}'")
@@ -148,14 +143,14 @@ def test_the_skip_link(page, url):
     expect(page.locator("#prompt")).to_be_focused()
 
 
-def test_only_a_table_scrolls_on_a_transcript_page(page, kubestep, tmp_path):
+def test_only_the_output_scrolls_on_a_transcript_page(page, kubestep, tmp_path):
     cast, html = tmp_path / "a.cast", tmp_path / "a.html"
     lines = b"kubectl run web --image=nginx; kubectl get pods -o wide\n"
     subprocess.run([kubestep, "sandbox", "--record", cast], input=lines, capture_output=True, check=True)
     subprocess.run([kubestep, "transcript", "convert", cast, "--to", "html", "--output", html], check=True)
     page.goto(html.as_uri())
     page.keyboard.press("End")
-    expect(page.locator(".terminal .table", has_text="READINESS GATES")).to_be_in_viewport(ratio=1)
+    expect(page.locator(".terminal .output", has_text="READINESS GATES")).to_be_in_viewport(ratio=1)
     assert page.evaluate(OVERFLOW, ".terminal") == []
 
 

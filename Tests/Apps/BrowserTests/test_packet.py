@@ -5,6 +5,9 @@ import subprocess
 
 import pytest
 from playwright.sync_api import expect
+from test_stage import begin  # noqa: F401
+from test_timeline import run
+from test_tutor import url  # noqa: F401
 
 INNER = ["Ethernet", "IPv4", "ICMP", "Data"]
 
@@ -93,3 +96,22 @@ def test_the_controls_move_only_the_picture(page, type_lines):
     type_lines("")
     page.locator(".language-switch").click()
     expect(counter).to_have_text("第 11 / 44 跳")
+
+
+def test_the_scene_shows_what_the_learner_built(page, begin):  # noqa: F811
+    begin("lesson/network-by-hand@bridge")
+    expect(page.locator('[data-device="node1/veth-red"] text')).to_contain_text("10.244.1.1/24")
+    expect(page.locator(".packet-result.unmet")).to_contain_text("the goal isn't met")
+    expect(page.locator(".packet-wire")).to_have_count(1)
+
+    begin("lesson/network-by-hand@overlay")
+    page.emulate_media(reduced_motion="no-preference")
+    run(page, "skip")
+    rules = page.locator(".packet-rule").all_text_contents()
+    assert {"default via 10.244.1.1", "10.244.2.0/24 via 10.244.0.2"} <= set(rules)
+    assert any(rule.startswith("MASQUERADE -s 10.244.1.0/24") for rule in rules)
+    expect(page.locator(".packet-wire")).to_have_count(2)
+    looping = page.locator(".packet-looping")
+    assert looping.evaluate("(it) => it.getAnimations()[0].effect.getTiming().iterations === Infinity")
+    page.get_by_role("button", name="Hide the packet").click()
+    expect(looping).to_be_hidden()

@@ -4,6 +4,7 @@ from itertools import combinations
 
 import pytest
 from modules import DATA, load
+from screens import Screen
 
 SCENES = ["Cluster", "Objects"]
 START = """(name) => {
@@ -85,18 +86,15 @@ def assert_apart(positions):
 
 
 @pytest.mark.parametrize("name", SCENES)
-def test_nothing_moves_when_pods_come_and_go(page, name):
+def test_a_picture_does_not_depend_on_the_ones_before(page, name):
     start(page, name)
     pods = [pod("m"), pod("z", 1), pod("a"), pod("db-1", 2, "db"), pod("b"), pod("bare", None, "bare"), pod("c", 1)]
-    frames = [frame(n, sorted(pods[:n], key=lambda it: it["name"])) for n in range(len(pods) + 1)]
-    frames += [frame(len(frames) + n, pods[1:]) for n in range(2)]
-    seen = {}
-    for data in frames + frames[::-1]:
-        positions = show(page, data)
+    frames = [frame(2 * n, pods[:n]) for n in range(len(pods) + 1)]
+    forward = [show(page, data) for data in frames]
+    assert [show(page, data) for data in frames[::-1]] == forward[::-1]
+    for positions in forward:
         assert_apart(positions)
-        for thing_id, position in positions.items():
-            assert seen.setdefault(thing_id, position[:2]) == position[:2], (data["n"], thing_id)
-    assert {it["id"] for it in pods} <= set(seen)
+    assert {it["id"] for it in pods} <= set(forward[-1])
 
 
 @pytest.mark.parametrize("name", SCENES)
@@ -111,13 +109,13 @@ def test_marks_selection_matches_and_folding(page, name):
     page.keyboard.press("Enter")
     assert page.evaluate("state.selected") == "Pod kept"
     assert marks(page) == {"Pod added": "new", "Pod failing": "changed", "Pod gone": "removed"}
-    assert "Error, down" in find(page, "Pod failing").get_attribute("aria-label")
+    assert "Error, down" in find(page, "Pod failing").get_attribute("aria-description")
 
     page.evaluate("() => { state.app = 'db'; setLanguage('zh-Hans'); }")
     show(page, after)
     assert find(page, "Pod kept").get_attribute("aria-pressed") == "true"
     assert "is-dimmed" in find(page, "Pod kept").locator("..").get_attribute("class")
-    assert find(page, "Pod added").get_attribute("aria-label").endswith("新增，与选择算符匹配")
+    assert find(page, "Pod added").get_attribute("aria-description").endswith("新增，与选择算符匹配")
     page.get_by_role("button", name="系统命名空间").click()
     assert find(page, "Pod dns").is_visible()
 
@@ -148,11 +146,12 @@ def test_many_new_pods_arrive_as_groups(page, name):
     assert set(marks(page).values()) == {"new"}
 
 
-def test_a_new_pod_displaces_nothing_in_the_cluster(page):
+def test_a_new_pod_comes_last_on_its_node(page):
     start(page, "Cluster")
-    before = show(page, frame(0, [pod("m"), pod("z", 1)]))
-    after = show(page, frame(1, [pod("a"), pod("bare", None), pod("m"), pod("z", 1)]))
-    assert before.items() <= after.items()
+    old = [pod("m", created=1), pod("z", 1, created=1)]
+    before = show(page, frame(0, old))
+    after = show(page, frame(1, [pod("a", created=2), *old]))
+    assert before["Pod m"] == after["Pod m"] and after["Pod a"][:2] > after["Pod m"][:2]
 
 
 @pytest.mark.parametrize("name", SCENES)
@@ -191,15 +190,16 @@ def test_docker_hosts_hold_their_networks_and_containers(page):
     front, back, api = (positions[it] for it in ["Network front", "Network back", "Container api"])
     assert front[0] < api[0] < front[0] + front[2]
     assert front[1] < api[1] < back[1] and back[0] + back[2] < positions["Host b"][0]
-    assert "also in back" in find(page, "Container api").get_attribute("aria-label")
+    assert "also in back" in find(page, "Container api").get_attribute("aria-description")
     assert page.locator(".graph-lines .graph-joins").count() == 1
 
 
-def test_owning_selecting_and_routing_have_their_own_lines(page):
+def test_owning_is_containment_and_selecting_and_routing_are_lines(page):
     start(page, "Objects")
     positions = show(page, frame(0, [pod("a"), pod("b"), pod("c", app="db")]))
-    tops = [positions[it][1] for it in ["Deployment web", "ReplicaSet web", "Pod a", "Service web", "Ingress site"]]
-    assert tops[0] == tops[4] < tops[1] == tops[3] < tops[2]
-    counts = [page.locator(f".graph-lines .graph-{kind}").count() for kind in ["owns", "selects", "routes"]]
-    assert counts == [5, 2, 1]
-    assert find(page, "Service web").get_attribute("aria-label").endswith("selects 2: a, b")
+    screen = Screen(page, ".graph-scene")
+    holders = [screen.holder(it) for it in ["Pod a", "Pod c", "ReplicaSet web", "Service web"]]
+    assert holders == ["ReplicaSet web", "ReplicaSet db", "Deployment web", None]
+    assert positions["Ingress site"][1] < positions["Service web"][1] < positions["Deployment web"][1]
+    assert screen.lines == {("Ingress site", "Service web"), ("Service web", "Pod a"), ("Service web", "Pod b")}
+    assert find(page, "Service web").get_attribute("aria-description").endswith("selects 2: a, b")

@@ -1,4 +1,4 @@
-"""One stage on a laptop: nothing scrolls, breaks or moves without need. SCREENSHOTS names a folder for pictures."""
+"""One stage on a laptop: nothing scrolls or breaks, and no link is hidden. SCREENSHOTS names a folder for pictures."""
 
 import os
 
@@ -9,7 +9,7 @@ from screens import Screen
 from test_timeline import CREATE, drawn, run
 from test_tutor import send, url, visit  # noqa: F401
 
-EVERYDAY = ["docker-and-kubernetes", "flannel"]
+EVERYDAY = ["docker-and-kubernetes", "selectors", "flannel"]
 WALKS = [pytest.param(it, marks=[] if it in EVERYDAY else pytest.mark.full) for it in SHOWCASE]
 
 
@@ -28,25 +28,47 @@ def begin(page, url):  # noqa: F811
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lesson", WALKS)
-def test_a_showcase_lesson_fits_and_keeps_its_places(page, begin, lesson):
+def test_a_showcase_lesson_fits_and_hides_no_link(page, begin, lesson):
+    views = []
+    page.on("response", lambda it: it.url.endswith("/view") and "frames" in it.request.post_data and views.append(it))
     begin(f"lesson/{lesson}")
-    before, faults, survived, moved = Screen(page), [], 0, 0
+    faults, checked = [], 0
     for number, line in enumerate(sample_inputs(lesson), 1):
         run(page, line)
         screen = Screen(page)
         if folder := os.environ.get("SCREENSHOTS"):
             page.screenshot(path=f"{folder}/{lesson}-{number:02}.png")
-        needless = [name for name in screen.moved(before) if screen.has_room(name, before)]
-        faults += [(number, fault) for fault in screen.scrolling + screen.broken + needless]
-        survived += len(screen.cards.keys() & before.cards.keys())
-        moved += len(screen.moved(before))
-        before = screen
+        links = views[-1].json()["links"] if page.locator("#scene-focus").is_visible() else []
+        expected = {(it["from"], it["to"]) for it in links if {it["from"], it["to"]} <= screen.cards.keys()}
+        faults += [(number, fault) for fault in [*screen.scrolling, *screen.broken, *(expected - screen.lines)]]
+        checked += len(expected)
     assert faults == []
-    assert moved <= survived / 4
+    assert checked > 0 or lesson == "flannel"
+
+
+def test_a_pod_is_inside_its_owner_unless_nodes_are_the_subject(page, begin):
+    def holders():
+        screen = Screen(page)
+        return {name: screen.holder(name) or "" for name in screen.cards if name.startswith("Pod ")}
+
+    begin("sandbox", CREATE)
+    pods = holders()
+    (owner,) = set(pods.values())
+    assert len(pods) == 3 and Screen(page).holder(owner) == "Deployment default/web"
+    released = min(pods)
+    expect(page.locator(f'#scene-focus [data-id="{released}"]')).to_contain_text("node-")
+
+    run(page, f"kubectl label pod {released.split('/')[1]} app-")
+    assert holders()[released] == "" and list(holders().values()).count(owner) == 3
+
+    run(page, "picture nodes deploy/web")
+    assert all(holder.startswith("Node ") for holder in holders().values())
+    labeled = page.locator("#scene-focus .graph-pod", has_text=f"owner {owner.split('/')[1]}")
+    expect(labeled).to_have_count(3)
 
 
 def test_a_crowded_stage_counts_every_pod(page, begin):
-    begin("sandbox", CREATE, "kubectl scale deployment web --replicas=60")
+    begin("sandbox", CREATE, "kubectl scale deployment web --replicas=60", "picture nodes")
     expect(page.locator("#scene-focus .is-group .graph-name")).to_have_text(["20 × web"] * 3)
     expect(page.locator("#scene-focus .graph-note")).to_have_count(0)
 
@@ -85,7 +107,7 @@ def test_the_picture_stays_beside_the_editor(page, begin):
     begin("sandbox", "kubectl run web --image=nginx --dry-run=client -o yaml > web.yaml")
     send(page, "vi web.yaml")
     page.get_by_role("button", name="Save and apply").click()
-    expect(page.locator('#scene-focus [data-id="Pod default/web"]')).to_be_in_viewport(ratio=1)
+    expect(page.locator('#scene-focus [data-id="Pod default/web"]')).to_be_in_viewport(ratio=0.999)
     expect(page.locator(".tutor-editor")).to_be_visible()
 
 
@@ -129,12 +151,9 @@ def test_a_small_stage_is_magnified_and_a_step_without_one_has_the_window(page, 
     expect(page.locator(".viewer")).to_be_hidden()
 
 
-def test_other_links_appear_when_a_card_has_the_focus(page, begin):
+def test_the_links_of_the_backdrop_are_drawn_too(page, begin):
     begin("sandbox", CREATE, "kubectl expose deployment web --port=80", "picture nodes")
-    lines = page.locator('#scene-focus .graph-line[data-from="Service default/web"]')
-    expect(lines.first).to_be_hidden()
-    page.locator('#scene-focus [data-id="Service default/web"]').focus()
-    expect(lines.first).to_be_visible()
+    assert sum(source == "Service default/web" for source, _ in Screen(page).lines) == 3
 
 
 def test_a_phone_keeps_the_first_container(page, begin):

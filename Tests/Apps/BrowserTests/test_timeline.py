@@ -125,16 +125,16 @@ def test_dragging_only_looks_and_inspect_here_moves_the_prompt(page, begin, tmp_
     assert 0 < last_stop(page) < last - 20
 
 
-def test_cards_keep_their_columns_through_a_rollout(page, begin):
+def test_pods_stay_inside_their_owners_through_a_rollout(page, begin):
     begin("sandbox", CREATE, ROLLOUT, "rewind 3")
-    places = set()
     for _ in range(12):
         screen = Screen(page)
-        places.add((screen.scale, *(box.x for name, box in screen.cards.items() if name.startswith("ReplicaSet "))))
+        owners = {name: screen.holder(name) for name in screen.cards if name.startswith("Pod ")}
+        living = [name for name in owners if "exist" not in thing(page, name).inner_text()]
+        assert living and all(owners[name] == "ReplicaSet " + name[4:].rsplit("-", 1)[0] for name in living)
         change = page.get_attribute(".viewer", "data-change")
         slider(page).press("ArrowLeft")
         expect(page.locator(".viewer")).not_to_have_attribute("data-change", change)
-    assert len(places) == len({scale for scale, _, _ in places})
 
 
 def test_inspect_here_reaches_every_change(page, begin):

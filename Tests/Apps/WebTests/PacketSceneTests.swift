@@ -40,8 +40,8 @@ import Web
       "on node1 ip link add v0 type veth peer name eth0 netns red", "on node1 ip link set v0 up")
     let all = scene(recording)["network"]?["things"]?.array ?? []
     #expect(all.first { $0["id"] == "red@node1" }?["kind"] == "netns")
-    #expect(all.first { $0["id"] == "node1/v0" }?["state"] == "loose")
-    #expect(all.first { $0["id"] == "red@node1/eth0" }?["state"] == "DOWN")
+    #expect(all.first { $0["id"] == "node1/v0" }?["isLoose"] == true)
+    #expect(all.first { $0["id"] == "red@node1/eth0" }?["isDown"] == true)
   }
 
   @Test(arguments: [

@@ -4,6 +4,7 @@ import Tree
 /// typed links between cards.
 package struct CardGraph: Hashable, Sendable {
   struct Link: Hashable, Sendable {
+    /// `owns` exists only while a picture is built. It then becomes nesting.
     enum Kind: String, Sendable { case owns, selects, mounts, uses, routes, sends, blocked }
 
     let from: String
@@ -14,7 +15,7 @@ package struct CardGraph: Hashable, Sendable {
   }
 
   /// The IDs in reading order.
-  private(set) var order: [String] = []
+  package private(set) var order: [String] = []
   /// The cards by ID, with their `parts` and `children` removed.
   var cards: [String: Card] = [:]
   /// Maps each nested card's ID to the ID of the card that contains it.
@@ -76,6 +77,33 @@ package struct CardGraph: Hashable, Sendable {
   mutating func nest(_ id: String, in holder: String) {
     guard holders[id] != holder, !isWithin(holder, id) else { return }
     if holders[id] == nil { holders[id] = holder } else { connect(id, .uses, holder) }
+  }
+
+  /// Takes a card out of its container, and puts it inside `holder` if there is one.
+  mutating func move(_ id: String, into holder: String?) {
+    if let holder, isWithin(holder, id) { return }
+    holders[id] = holder
+  }
+
+  /// Removes a card that holds no others, with its links.
+  mutating func remove(_ id: String) {
+    guard cards.removeValue(forKey: id) != nil else { return }
+    order.removeAll { $0 == id }
+    holders[id] = nil
+    links.removeAll { $0.from == id || $0.to == id }
+  }
+
+  /// Removes the `owns` links, and returns their ends.
+  mutating func takeOwnership() -> [(owned: String, owner: String)] {
+    defer { links.removeAll { $0.kind == .owns } }
+    return links.filter { $0.kind == .owns }.map { ($0.to, $0.from) }
+  }
+
+  /// Removes the links that only repeat a nesting.
+  mutating func removeLinksWithinCards() {
+    links = links.filter {
+      $0.kind != .uses || !isWithin($0.from, $0.to) && !isWithin($0.to, $0.from)
+    }
   }
 
   private func isWithin(_ inner: String, _ outer: String) -> Bool {

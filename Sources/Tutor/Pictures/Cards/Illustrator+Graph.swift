@@ -49,9 +49,10 @@ extension Illustrator {
       let id: String = sceneID(of: service)
       graph.cards[id] = graph.cards[id].map { namingProblem(of: service, on: $0) }
     }
-    // Group cards by namespace and machine.
-    for record in records { placeInNamespace(record, &graph) }
+    // Group cards by machine, owner and namespace.
     placeComponents(&graph)
+    contain(&graph)
+    for record in records { placeInNamespace(record, &graph) }
     joinComponents(&graph)
     graph.demoteIdleEndpoints()
     for id in graph.order {
@@ -132,12 +133,9 @@ extension Illustrator {
 
   private func addReferences(of pod: Object<Pod>, to graph: inout CardGraph) {
     let id: String = sceneID(of: pod)
-    let node: String = "Node " + pod.spec.nodeName
     if pod.isBeingDeleted || !pod.isMarkedReady, Panorama.isLost(pod, in: world.api) {
       graph.cards[id]?.state += say(", node lost", "，节点失联")
     }
-    // A node card without health is only a hop on a request's path, so it holds no pods.
-    if graph.cards[node]?.health != nil, graph.holders[id] == nil { graph.nest(id, in: node) }
     for (target, isMounted) in Panorama.references(of: pod) {
       if isMounted, wants(.mounts), graph.cards[target] == nil {
         let (kind, key): (String, ObjectKey) = Panorama.parts(of: target)

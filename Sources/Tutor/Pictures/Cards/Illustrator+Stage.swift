@@ -39,6 +39,8 @@ extension Illustrator {
             card.facts = []
           }
         }
+        // Nodes that no lesson has asked for are only context, even without a subject.
+        if stage.subjects == nil, card.id.hasPrefix("Node ") { card.isBackdrop = true }
         // Beside a subject, the stage loses its arrow labels and all details except problems.
         guard hasSubject else { return }
         card.isBackdrop = true

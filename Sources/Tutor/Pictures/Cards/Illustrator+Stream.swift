@@ -48,8 +48,12 @@ extension Illustrator {
 
   /// The stream to the Service that the learner has picked.
   var pickedStreamCards: [Card] {
-    guard let service = stage.service.flatMap(record(withID:)) as? Object<Service>,
-      let port = service.spec.ports.first(where: { $0.protocol == "TCP" })?.port
+    (stage.service.flatMap(record(withID:)) as? Object<Service>).map(streamCards(to:)) ?? []
+  }
+
+  /// The stream to a Service's external address or, without one, to its cluster IP.
+  func streamCards(to service: Object<Service>) -> [Card] {
+    guard let port = service.spec.ports.first(where: { $0.protocol == "TCP" })?.port
     else { return [] }
     var customer: Card = customerCard
     customer.role = .client
@@ -76,7 +80,8 @@ extension Illustrator {
   /// Returns the distinct response headings and errors, errors first.
   private func headings(of sample: [(request: SentRequest, output: String)]) -> [Card.Fact] {
     let facts: [Card.Fact] = sample.map { sent, output in
-      let status: String = "HTTP \(sent.stages.status ?? 0)"
+      let status: String =
+        sent.stages.status.map { "HTTP \($0)" } ?? say("no HTTP response", "没有 HTTP 响应")
       guard isServed(sent) else {
         return Card.Fact(text: problem(of: sent) ?? status, tone: .mismatch, isHeading: true)
       }

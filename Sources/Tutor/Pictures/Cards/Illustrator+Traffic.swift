@@ -13,8 +13,8 @@ import Wire
 // `RequestTally` counts requests that took the same path. `stage` holds the web page's context, and
 // `snapshot.hidesCauses` is set while the learner must find a fault unaided.
 //
-// A path omits ARP, DNS, tunnels and machines that only forward packets. If a request to a Service
-// goes to a node that is cut off, its path ends at the Service or the load balancer.
+// A path omits ARP, DNS, tunnels and machines that only forward packets. It ends at the endpoint that
+// was chosen for the request, even if that did not answer.
 extension Illustrator {
   /// The command that a simulated customer runs. It accepts any certificate and times out after two
   /// seconds.
@@ -24,7 +24,8 @@ extension Illustrator {
   ///
   /// Without a name, these are the latest requests or the current trace. Otherwise the name is a
   /// URL, which is requested in a copy of the world from the place given as the subject's
-  /// namespace. `HOST@ADDRESS` sends a Host header and needs no DNS record.
+  /// namespace. `HOST@ADDRESS` sends a Host header and needs no DNS record, and `svc/NAME` is a
+  /// stream to that Service.
   func requestCards(named subject: Framing.Subject) -> [Card] {
     guard let url = subject.name else {
       if let walk = snapshot.traceWalk { return cards(of: walk) }
@@ -36,6 +37,10 @@ extension Illustrator {
         let last = world.lastRequest(where: { ["curl", "wget"].contains($0.program) })
       else { return cards(of: latest) }
       return cards(of: [world.newTally(of: last)])
+    }
+    if url.hasPrefix("svc/") {
+      let services: [any Record] = stage.streams ? records(named: Framing.Subject(url)) : []
+      return (services.first as? Object<Service>).map(streamCards(to:)) ?? []
     }
     var copy: World = world
     let sender: String = subject.namespace ?? Place.outsideName
@@ -135,7 +140,9 @@ extension Illustrator {
     let problem: String? = problem(of: sent)
     let answer: String? =
       sent.isLookup ? sent.stages.address?.description : sent.stages.status.map { "HTTP \($0)" }
-    var result = Card.Fact(label: title(of: sent), text: problem ?? answer ?? say("OK", "成功"))
+    let words: [String] = [answer, exitFailure(of: sent)].compactMap(\.self)
+    let ending: String = words.isEmpty ? say("OK", "成功") : words.joined(separator: say(", ", "，"))
+    var result = Card.Fact(label: title(of: sent), text: problem ?? ending)
     result.tone = tone(isSuccess: verdict ?? isServed(sent))
     if verdict == false, isServed(sent) {
       result.text += say(", but the goal isn't met", "，但目标尚未达成")
@@ -166,7 +173,13 @@ extension Illustrator {
   }
 
   func isServed(_ sent: SentRequest) -> Bool {
-    problem(of: sent) == nil && (sent.stages.status ?? 0) < 400
+    problem(of: sent) == nil && exitFailure(of: sent) == nil && (sent.stages.status ?? 0) < 400
+  }
+
+  /// Nil unless the client has exited with an error.
+  func exitFailure(of sent: SentRequest) -> String? {
+    guard let status = sent.exitStatus, status != 0 else { return nil }
+    return say("exit status \(status)", "退出状态 \(status)")
   }
 
   /// Returns the tone of a result. Successes get no check mark while a task is unsolved.
@@ -216,8 +229,8 @@ extension Illustrator {
     let service: Object<Service>? = investigation.service(at: address, stages.port ?? 0)
     var target: Card? = server.map { card(of: $0) }
     let dropped: IPv4Address? = sent.drop?.flow?.to
-    if target == nil, let last = dropped ?? stages.address, service == nil || last != stages.address
-    {
+    let last: IPv4Address? = sent.endpoint ?? dropped ?? stages.address
+    if target == nil, let last, service == nil || last != stages.address {
       target = holder(of: last, seenFrom: sent)
     }
     // One simulated machine serves all internet sites, so show the site's name instead.

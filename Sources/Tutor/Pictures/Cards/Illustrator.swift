@@ -19,7 +19,7 @@ import Timeline
 /// - Machines and tools: `Machines`, `Docker`, `Etcd`, `Releases`, `Credentials` and `Overviews`.
 /// - Requests: `Traffic`, `Stream`, `Traces`, `Lookups` and `Forwarding`.
 /// - The chain of a `why` answer: `Causes`.
-/// - Only for the web page: `Graph`, `Stage` and `Goals`.
+/// - Only for the web page: `Graph`, `Containment`, `Stage` and `Goals`.
 package struct Illustrator {
   /// The maximum number of sibling cards. Further ones are replaced by a count.
   static let siblingLimit: Int = 12

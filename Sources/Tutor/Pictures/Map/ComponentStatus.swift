@@ -1,4 +1,5 @@
 import Cluster
+import Machines
 import Messages
 import Narration
 import Resources
@@ -149,10 +150,19 @@ struct ClusterStatus {
 }
 
 extension World {
+  private func machine(named name: String) -> Machine? {
+    let fabric: Fabric? = network?.fabric
+    return fabric?.machine(named: name).flatMap { fabric?.machines[$0.index] }
+  }
+
+  /// True if a machine is cut off, other than by a partition.
+  func isUnplugged(_ name: String) -> Bool {
+    machine(named: name).map { !$0.isPlugged } ?? faults.cutOff.contains(name)
+  }
+
   /// Why a machine cannot reach the others; nil if it can.
   func networkFault(of name: String) -> Text? {
-    let fabric = network?.fabric
-    let machine = fabric?.machine(named: name).flatMap { fabric?.machines[$0.index] }
+    let machine: Machine? = machine(named: name)
     if machine?.isPlugged == false { return Text("unplugged", "网线已拔出") }
     if machine?.group ?? 0 != 0 { return Text("partitioned", "网络分区") }
     return faults.cutOff.contains(name) ? ClusterStatus.cutOff : nil

@@ -45,9 +45,10 @@ extension Panorama {
     let id = name(space) + "/" + device.name
     var thing = Thing(id: id, kind: device.typeName, name: device.name)
     let addresses = device.addresses.map { "\($0.cidr)" }
-    // A loose device is a hand-made veth end without a bridge, an address or a route.
-    let loose: [String] = space.netnsName == nil && space.isLoose(interface.device) ? ["loose"] : []
-    thing.state = (addresses + loose + (device.isUp ? [] : ["DOWN"])).joined(separator: " ")
+    let isLoose: Bool = space.netnsName == nil && space.isLoose(interface.device)
+    thing.interface = Interface(addresses: addresses, isDown: !device.isUp, isLoose: isLoose)
+    thing.state = (addresses + (isLoose ? ["loose"] : []) + (device.isUp ? [] : ["DOWN"]))
+      .joined(separator: " ")
     // A bridge holds its ports.
     let bridge = device.port.flatMap { space.devices[$0.bridge]?.name }
     thing.parent = name(space) + (bridge.map { "/" + $0 } ?? "")

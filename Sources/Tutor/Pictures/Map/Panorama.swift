@@ -36,6 +36,15 @@ package struct Panorama: Hashable, Sendable {
     package var isSystem: Bool = false
     /// The number of pods on a node or of a controller, including those that are not listed.
     package var pods: Int?
+    /// For a network device, the values that `state` puts into words.
+    package var interface: Interface?
+  }
+
+  package struct Interface: Hashable, Sendable {
+    var addresses: [String]
+    var isDown: Bool
+    /// True for a hand-made veth end without a bridge, an address or a route.
+    var isLoose: Bool
   }
 
   /// A link between two things other than ownership.
@@ -89,7 +98,8 @@ extension Panorama.Thing {
       ("id", .string(id)), ("kind", .string(kind)), ("name", .string(name)),
     ]
     let texts: [(String, String?)] = [
-      ("state", state), ("labels", labels), ("parent", parent), ("place", place),
+      ("state", interface == nil ? state : nil), ("labels", labels), ("parent", parent),
+      ("place", place),
       ("namespace", namespace), ("health", health?.rawValue), ("owner", owner),
     ]
     for case (let key, let text?) in texts where !text.isEmpty {
@@ -98,6 +108,12 @@ extension Panorama.Thing {
     if !carried.isEmpty { fields.append(("carried", carried.tree)) }
     if let created { fields.append(("created", .int(created))) }
     if let pods { fields.append(("pods", .int(Int64(pods)))) }
+    if let interface {
+      fields += [
+        ("addresses", .array(interface.addresses.map(Value.string))),
+        ("isDown", .bool(interface.isDown)), ("isLoose", .bool(interface.isLoose)),
+      ]
+    }
     if isSystem { fields.append(("system", .bool(true))) }
     return .object(Fields(fields))
   }

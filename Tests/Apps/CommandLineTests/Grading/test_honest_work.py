@@ -139,3 +139,11 @@ def test_mistakes_that_a_hint_describes_are_not_evidence():
     edit_yaml("mine/demo/lesson.yaml", lambda lesson: lesson["steps"][1].update(hints=[hint]))
     lines = ["", "kubectl run one --img nginx", "kubectl run one --from nginx", *SOLUTION[1:]]
     assert pair(lines, lines) == [set(), set()]
+
+
+@pytest.mark.parametrize(("kind", "is_evidence"), [("deployment", False), ("deploy", True)])
+def test_the_commands_of_a_pictures_controls_are_not_evidence(kind, is_evidence):
+    author()
+    presses = [f"kubectl scale {kind} extra --replicas={count}" for count in range(2, 12)]
+    lines = ["kubectl create deployment extra --image=nginx", *presses, "kubectl delete deployment extra", *SOLUTION]
+    assert [bool(found) for found in pair(lines, lines)] == [is_evidence] * 2

@@ -4,26 +4,19 @@ const STEPS = [1.6, 1.35, 1.15, 1];
 const PANE = { w: 720, h: 530, most: 1.3 };
 /** The narrowest layout that has two columns. */
 const LEAST_WIDTH = 400;
-/** A stage is centered again once it is off by this share of the pane. */
-const TOLERANCE = 0.12;
-/** The room that the outermost cards need for their rings and badges. */
-const MARGIN = 12;
 
 /**
- * Magnifies and centers a picture. Another magnification is another layout, so within a part of a lesson
+ * Magnifies a picture. Another magnification is another layout, so within a part of a lesson
  * it changes only when the stage has outgrown the pane.
  */
 export class Camera {
   constructor() {
     this.step = 0;
     this.scale = 1;
-    /** @type {number[] | null} In the layout's pixels. */
-    this.offset = null;
   }
 
   reset() {
     this.step = 0;
-    this.offset = null;
   }
 
   /**
@@ -39,30 +32,6 @@ export class Camera {
       const pane = { w: Math.floor(w / this.scale), h: Math.floor(h / this.scale) };
       if (this.step === STEPS.length - 1 || (pane.w >= LEAST_WIDTH && fits(pane))) return pane;
       this.step += 1;
-      this.offset = null;
     }
-  }
-
-  /**
-   * @param {GraphRect[]} boxes Empty to leave the picture in the corner.
-   * @param {GraphSize} pane
-   * @returns {string} A CSS transform.
-   */
-  center(boxes, pane) {
-    const spans = [
-      { length: pane.w, starts: boxes.map(({ x }) => x), ends: boxes.map(({ x, w }) => x + w) },
-      { length: pane.h, starts: boxes.map(({ y }) => y), ends: boxes.map(({ y, h }) => y + h) },
-    ];
-    const offset = spans.map(({ length, starts, ends }, axis) => {
-      if (boxes.length === 0) return 0;
-      const start = Math.min(...starts);
-      const end = Math.max(...ends);
-      const centered = Math.round((length - start - end) / 2);
-      const old = this.offset ? this.offset[axis] : Infinity;
-      const isInView = start + old >= MARGIN && end + old <= length - MARGIN;
-      return isInView && Math.abs(old - centered) <= TOLERANCE * length ? old : centered;
-    });
-    this.offset = boxes.length > 0 ? offset : null;
-    return `scale(${this.scale}) translate(${offset[0]}px, ${offset[1]}px)`;
   }
 }

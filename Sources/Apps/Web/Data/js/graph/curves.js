@@ -5,8 +5,8 @@ const SAMPLES = 24;
 /** Pixels: the least length of a curve's straight end, and the least distance of that end from a corner. */
 const REACH = 26;
 const CORNER = 20;
-/** What a curve costs besides its length in pixels. The first three are for each sample. */
-const COSTS = { text: 120, foreignHolder: 8, outside: 200, sideways: 14, crossing: 70 };
+/** What a curve costs besides its length in pixels. The first four are for each sample. */
+const COSTS = { text: 120, holderTitle: 14, foreignHolder: 8, outside: 200, sideways: 14, crossing: 70, arrival: 400 };
 
 /** @type {(a: number[], b: number[]) => number} */
 export const distance = (a, b) => Math.hypot(a[0] - b[0], a[1] - b[1]);
@@ -27,8 +27,11 @@ const holds = (outer, inner) => outer !== inner && outer.w > inner.w && covers(o
  * @returns {{curve: number[][], points: number[][]}}
  */
 export function findCurve(source, target, obstacles, drawn, bounds) {
-  const texts = obstacles.map(({ x, y, title, head }) => ({ x, y, w: title, h: head }));
-  const foreign = obstacles.filter((box) => box.head < box.h && !holds(box, source) && !holds(box, target));
+  const isAround = (/** @type {GraphBox} */ box) => holds(box, source) || holds(box, target);
+  const titleOf = (/** @type {GraphBox} */ { x, y, title, head }) => ({ x, y, w: title, h: head });
+  const texts = obstacles.filter((box) => !isAround(box)).map(titleOf);
+  const holderTitles = obstacles.filter(isAround).map(titleOf);
+  const foreign = obstacles.filter((box) => box.head < box.h && !isAround(box));
   const pane = { x: 2, y: 2, w: bounds.w - 4, h: bounds.h - 4 };
   const candidates = ports(source, target).flatMap((start) => ports(target, source).map((end) => {
     const curve = [start.point, control(start, end), control(end, start), end.point];
@@ -38,8 +41,11 @@ export function findCurve(source, target, obstacles, drawn, bounds) {
     const cost =
       length +
       COSTS.text * hits(texts) +
+      COSTS.holderTitle * hits(holderTitles) +
       COSTS.foreignHolder * hits(foreign) +
       COSTS.outside * (points.length - hits([pane])) +
+      // A line that starts at another one's arrowhead would seem to end there too.
+      COSTS.arrival * Number(drawn.some((other) => distance(other[SAMPLES], start.point) < CORNER)) +
       COSTS.sideways * (Math.abs(start.normal[0]) + Math.abs(end.normal[0]));
     return { curve, points, cost };
   }));
@@ -93,7 +99,7 @@ function sample([a, b, c, d]) {
  * @param {number[][]} one
  * @param {number[][]} other
  */
-export function crosses(one, other) {
+function crosses(one, other) {
   /** @type {(a: number[], b: number[], c: number[]) => number} */
   const side = (a, b, c) => (b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0]);
   return one.slice(1).some((b, index) => other.slice(1).some((d, place) => {

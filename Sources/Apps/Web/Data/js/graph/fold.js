@@ -15,12 +15,11 @@ const MOST_CREATED = 4;
  * @param {number} capacity
  */
 export function groupPods(graph, capacity) {
-  const owners = new Map(graph.links.filter(({ kind }) => kind === "owns").map(({ from, to }) => [to, from]));
   const stopped = new Set(graph.links.flatMap(({ kind, from, to }) => (kind === "blocked" ? [from, to] : [])));
   const pods = graph.cards.filter(({ icon }) => icon === "Pod" || icon === "Container");
   /** @type {Map<string, GraphCard | null>} */
   const replaced = new Map();
-  for (const [home, all] of groupBy(pods, ({ id, parent }) => parent || owners.get(id) || "")) {
+  for (const [home, all] of groupBy(pods, ({ parent }) => parent)) {
     const room = home ? capacity : 2 * capacity;
     if (all.length <= room) continue;
     const free = all.filter(({ id, isMarked, isNamed, cause }) => !isMarked && !isNamed && !cause && !stopped.has(id));
@@ -45,16 +44,14 @@ export function groupPods(graph, capacity) {
  * @param {Graph} graph
  */
 export function groupHistory(graph) {
-  const cards = byID(graph.cards);
-  const owned = groupBy(graph.links.filter(({ kind }) => kind === "owns"), ({ from }) => from);
+  const owned = groupBy(graph.cards, ({ parent }) => parent);
   /** @type {Map<string, GraphCard>} */
   const replaced = new Map();
-  for (const [owner, links] of owned) {
-    const old = links
-      .flatMap(({ to }) => cards.get(to) || [])
+  for (const [owner, parts] of owned) {
+    const old = parts
       .filter(({ id, icon }) => icon === "Job" || (icon === "ReplicaSet" && !owned.has(id)))
       .filter(({ mark, isMarked, cause, health = "ok" }) => !mark && !isMarked && !cause && health === "ok");
-    if (old.length < 3) continue;
+    if (!owner || old.length < 3) continue;
     const group = groupCard(`history\n${owner}`, old);
     for (const { id } of old) replaced.set(id, group);
   }
@@ -110,19 +107,17 @@ export function withoutBackdrop({ cards, links }, band) {
 }
 
 /**
- * Keeps the cards nearest to the subject or the cause, and counts the rest of each holder or owner in a note.
+ * Keeps the cards nearest to the subject or the cause, and counts the rest of each holder in a note.
  * @param {Graph} graph
  * @param {number} count
  */
 export function foldTo(graph, count) {
   if (graph.cards.length <= count) return graph;
   const cards = byID(graph.cards);
-  const owners = new Map(graph.links.filter(({ kind }) => kind === "owns").map(({ from, to }) => [to, from]));
-  const above = (/** @type {GraphCard} */ { id, parent }) => parent || owners.get(id) || "";
   const traveled = new Set(graph.links.flatMap((link) => (link.count ? [link.from, link.to] : [])));
   const essential = new Set();
   const keep = (/** @type {GraphCard | undefined} */ card) => {
-    for (let it = card; it && !essential.has(it); it = cards.get(above(it))) essential.add(it);
+    for (let it = card; it && !essential.has(it); it = cards.get(it.parent)) essential.add(it);
   };
   graph.cards.filter(({ isMarked, isNamed, cause }) => isMarked || isNamed || cause).forEach(keep);
   graph.cards.filter(({ health = "ok", isBackdrop }) => health !== "ok" && !isBackdrop).slice(0, MOST_UNHEALTHY).forEach(keep);
@@ -132,7 +127,7 @@ export function foldTo(graph, count) {
   const last = requests.find(({ kind }) => kind === "blocked") || requests[requests.length - 1];
   const first = requests.find(({ hop }) => !hop) || last;
   if (last) [first.from, first.to, last.from, last.to].forEach((id) => keep(cards.get(id)));
-  const families = groupBy(graph.cards, above);
+  const families = groupBy(graph.cards, ({ parent }) => parent);
   /** @type {[GraphCard, number][]} */
   const ranks = [];
   /** @type {(id: string, base: number) => void} */
@@ -149,14 +144,12 @@ export function foldTo(graph, count) {
   rank("", 0);
   const kept = byID(ranks.sort((a, b) => a[1] - b[1]).slice(0, Math.max(count, essential.size)).map(([card]) => card));
   const shown = graph.cards.filter(({ id }) => kept.has(id));
-  const links = [...graph.links];
   for (const [home, family] of families) {
     const rest = family.filter(({ id }) => !kept.has(id));
     if (rest.length === 0 || (home && !kept.has(home))) continue;
     const [id, { parent, tier }] = [`more\n${home}`, rest[rest.length - 1]];
     const name = tr(`+ ${rest.length} more`, `另有 ${rest.length} 项`);
     shown.push({ id, icon: "More", name, facts: [], parent, tier, unfolds: true });
-    if (!parent) links.push({ from: home, to: id, kind: "owns" });
   }
-  return makeGraph(shown, links);
+  return makeGraph(shown, graph.links);
 }

@@ -1,13 +1,12 @@
 import { el, svg } from "../base.js";
 import { distance } from "./curves.js";
-import { drawLabel } from "./faces.js";
+import { drawLabel, labelTexts } from "./faces.js";
 import { linkName } from "./words.js";
 
 const ARROW = "M0 0l-9-5v10z";
 const HOOK = "M-7-4.5L-1 0l-6 4.5";
 /** @type {Record<GraphLink["kind"], [string, number]>} The end of each kind of line, and how much of the line it replaces. */
 const TIPS = {
-  owns: ["", 0],
   selects: ["M-1 0a3.5 3.5 0 1 0-7 0a3.5 3.5 0 1 0 7 0", 8],
   mounts: ["M0-4h-7v8h7z", 6],
   uses: [HOOK, 2],
@@ -37,16 +36,15 @@ export function drawLine([start, after, before, end], kind) {
     "g",
     { class: `graph-line graph-${kind}` },
     svg("path", { class: "graph-stroke", d: `M${start}C${after} ${before} ${toward(end, before, inset)}` }),
-    tip ? marker("graph-tip", tip, before, end) : marker("graph-tip", "M0 0l-4.5-3-4.5 3 4.5 3z", after, start),
+    marker("graph-tip", tip, before, end),
     kind === "blocked" && marker("graph-cross", "M-14-3l6 6m0-6l-6 6", before, end)
   );
 }
 
-/** @param {GraphLink[]} links */
+/** @param {GraphLink[]} links Lines of a single kind need no legend. */
 export function drawLegend(links) {
-  const kinds = /** @type {GraphLink["kind"][]} */ (Object.keys(TIPS));
-  return kinds
-    .filter((kind) => links.some((link) => link.kind === kind))
+  const kinds = /** @type {GraphLink["kind"][]} */ (Object.keys(TIPS)).filter((kind) => links.some((link) => link.kind === kind));
+  return (kinds.length > 1 ? kinds : [])
     .map((kind) => el("span", null, svg("svg", { viewBox: "0 0 34 18" }, drawLine([[1, 9], [9, 9], [17, 9], [33, 9]], kind)), linkName(kind)));
 }
 
@@ -61,6 +59,17 @@ export class LineLayer {
     this.drawn = new Map();
   }
 
+  /**
+   * @param {GraphLink[]} links
+   * @returns {Map<GraphLink, GraphSize>} The size of the label of each link that has one.
+   */
+  measure(links) {
+    const labeled = links.filter((link) => labelTexts(link).some(Boolean));
+    const labels = labeled.map(drawLabel);
+    this.labels.replaceChildren(...labels);
+    return new Map(labeled.map((link, index) => [link, { w: labels[index].offsetWidth + 1, h: labels[index].offsetHeight }]));
+  }
+
   /** @param {GraphRoute[]} routes */
   show(routes) {
     const most = Math.max(1, ...routes.map(({ link }) => link.count || 0));
@@ -70,7 +79,7 @@ export class LineLayer {
       const { from, to, kind, count } = route.link;
       const line = drawLine(route.curve, kind);
       Object.assign(line.dataset, { from, to });
-      line.classList.toggle("is-latent", route.isLatent);
+      line.classList.toggle("is-backdrop", route.isBackdrop);
       if (count) line.style.setProperty("--width", String(1.5 + (Math.min(2, most) * count) / most));
       (count ? this.above : this.below).append(line);
       return [route, line];

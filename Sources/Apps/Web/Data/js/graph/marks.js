@@ -66,7 +66,7 @@ function compare(graph, before, exists, existed, created) {
       Object.assign(card, { mark: "changed", oldState: oldThing.state });
     }
   }
-  // The subject of a deletion has no holder or owner any more, but it is drawn where it was.
+  // The subject of a deletion has no holder any more, but it is drawn where it was.
   const isStray = (/** @type {string} */ id) => {
     const [card, old] = [now.get(id), then.get(id)];
     return card && old && card.isMarked && !card.cause && (!old.parent || now.has(old.parent));
@@ -74,18 +74,15 @@ function compare(graph, before, exists, existed, created) {
   const gone = before.cards.filter(({ id }) => isGone(id) && (!now.has(id) || isStray(id)));
   const isReplaced = gone.length > MOST_REMOVED || gone.some(({ icon }) => icon === "Node");
   const isSameScene = before.cards.some(({ id }) => now.has(id));
-  const [cards, links] = [[...graph.cards], [...graph.links]];
+  const cards = [...graph.cards];
   for (const old of isReplaced || !isSameScene ? [] : gone) {
     const { id, icon, kind, name, parent, tier, thing } = old;
-    const owners = before.links.filter((link) => link.kind === "owns" && link.to === id);
-    if (!parent && !now.has(id) && owners.some(({ from }) => !now.has(from) && !isGone(from))) continue;
     if (now.has(id)) cards.splice(cards.findIndex((it) => it.id === id), 1);
     const ahead = before.cards[before.cards.indexOf(old) - 1];
     const index = cards.findIndex((it) => ahead && it.id === ahead.id) + 1 || (ahead ? cards.length : 0);
     cards.splice(index, 0, { id, icon, kind, name, parent, tier, thing, facts: [], mark: "removed", isMarked: now.has(id) });
-    links.push(...owners);
   }
-  return makeGraph(cards, links.filter(({ kind, to, count }) => kind === "owns" || count || !isGone(to)));
+  return makeGraph(cards, graph.links.filter(({ to, count }) => count || !isGone(to)));
 }
 
 /**

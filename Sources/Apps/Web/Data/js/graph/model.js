@@ -23,9 +23,6 @@ export const sum = (values) => values.reduce((total, value) => total + value, 0)
 /** @type {<T extends {id: string}>(values: T[]) => Map<string, T>} */
 export const byID = (values) => new Map(values.map((value) => [value.id, value]));
 
-/** @type {(card: GraphCard) => string} A pod that moves to a node has a slot in both places. */
-export const slotKey = ({ path, id }) => `${path}\n${id}`;
-
 /** @type {(link: GraphLink) => string} */
 export const pairKey = ({ from, to }) => `${from}\n${to}`;
 
@@ -57,15 +54,14 @@ export function makeGraph(cards, links) {
   const parts = groupBy(cards, ({ parent }) => parent);
   /** @type {Map<string, GraphCard>} */
   const kept = new Map();
-  const add = (/** @type {string} */ holder, /** @type {string} */ path) => {
+  const add = (/** @type {string} */ holder) => {
     for (const card of parts.get(holder) || []) {
       if (kept.has(card.id)) continue;
       kept.set(card.id, card);
-      card.path = path;
-      add(card.id, slotKey(card));
+      add(card.id);
     }
   };
-  add("", "");
+  add("");
   const drawn = links.filter(({ from, to }) => from !== to && kept.has(from) && kept.has(to));
   const merged = [...groupBy(drawn, (link) => `${link.kind} ${pairKey(link)}`).values()].map((same) => ({
     ...(same.find(({ count }) => count) || same[0]),

@@ -4,12 +4,11 @@ import { CallLayer } from "./calls.js";
 import { Camera } from "./camera.js";
 import { CardLayer } from "./cards.js";
 import { DotLayer } from "./dots.js";
+import { Fitter } from "./fit.js";
 import { LineLayer, drawLegend } from "./lines.js";
 import { markedGraph } from "./marks.js";
 import { MemberPanel } from "./members.js";
-import { Places } from "./places.js";
 import { routeLinks } from "./routes.js";
-import { Ruler } from "./ruler.js";
 import { Scope } from "./scope.js";
 import { emptyText } from "./words.js";
 
@@ -40,10 +39,9 @@ export class GraphScene {
     /** What is on display, to tell what an update changes. */
     this.drawn = { setting: "", moment: "", routes: "", requests: "" };
 
-    this.ruler = new Ruler();
-    this.places = new Places(this.ruler, view);
     this.scope = new Scope(view, context, () => this.refresh(false));
     this.cards = new CardLayer(context, (card) => this.activate(card));
+    this.fitter = new Fitter(this.cards, view);
     this.lines = new LineLayer();
     this.dots = new DotLayer();
     this.calls = new CallLayer();
@@ -59,8 +57,7 @@ export class GraphScene {
       this.scope.element,
       this.scroller,
       el("div", { class: "graph-footer" }, this.calls.caption, this.legend, this.dots.toggle),
-      this.panel.element,
-      this.ruler.element
+      this.panel.element
     );
     container.append(this.root);
     for (const name of ["pointerover", "pointerout", "focusin", "focusout"]) {
@@ -128,50 +125,44 @@ export class GraphScene {
    */
   draw(frame, size, textZoom, mayMove) {
     const { drawn, camera, boxes: before } = this;
-    const isStage = this.view === "focus";
     const whole = this.scope.narrow(markedGraph(frame, this.previous, this.view), frame);
-    const pane = camera.zoom(size, textZoom, (it) => isStage && this.places.holds(whole, it));
-    const layout = this.places.fit(whole, pane, this.scope.unfolds(frame));
-    const { graph } = layout;
-    if (frame.isNewWorld) this.places.forgetAbsent();
-    const isAnimated = mayMove && !reducedMotion() && graph.cards.length <= MOST_ANIMATED;
-    this.graph = graph;
-    this.boxes = layout.boxes;
-
-    this.sizer.hidden = graph.cards.length === 0;
+    this.sizer.hidden = whole.cards.length === 0;
     this.empty.hidden = !this.sizer.hidden;
     setText(this.empty, this.sizer.hidden ? emptyText(this.view) : "");
-    this.sizer.style.height = `${Math.floor(layout.h * camera.scale)}px`;
-    const transform = camera.center(isStage && layout.fits ? [...layout.boxes.values()] : [], pane);
+    const pane = camera.zoom(size, textZoom, (it) => this.view === "focus" && this.fitter.holds(whole, it));
+    const { graph, fits } = this.fitter.fit(whole, pane, this.scope.unfolds(frame));
+    const bounds = { w: pane.w, h: this.cards.element.offsetHeight };
+    const isAnimated = mayMove && !reducedMotion() && graph.cards.length <= MOST_ANIMATED;
+    this.graph = graph;
+    this.boxes = this.cards.measure();
+
+    this.sizer.style.height = `${Math.floor(bounds.h * camera.scale)}px`;
     this.surface.classList.toggle("is-gliding", isAnimated);
-    Object.assign(this.surface.style, { transform, width: `${pane.w}px`, height: `${pane.h}px` });
-    this.scroller.classList.toggle("overflows", !layout.fits);
+    this.surface.style.transform = `scale(${camera.scale})`;
+    this.scroller.classList.toggle("overflows", !fits);
     this.scope.draw(graph, frame);
-    this.cards.show(graph);
-    const glides = this.cards.place(this.boxes, isAnimated ? before : null);
-    this.drawLinks(frame, layout, glides);
+    this.drawLinks(frame, bounds, isAnimated && this.cards.glide(this.boxes, before));
 
     const isNewMoment = drawn.moment !== sceneFrameKey(frame);
-    this.calls.show(frame, this.boxes, layout);
-    if (layout.fits) this.scroller.scrollTop = 0;
+    this.calls.show(frame, this.boxes, bounds);
+    if (fits) this.scroller.scrollTop = 0;
     else if (isNewMoment || !mayMove) this.reveal(isAnimated, drawn.moment === "" || !this.previous);
     drawn.moment = sceneFrameKey(frame);
   }
 
   /**
    * @param {Frame} frame
-   * @param {GraphSize} layout
+   * @param {GraphSize} bounds
    * @param {boolean} glides Whether cards are on their way, for which the lines wait.
    */
-  drawLinks(frame, layout, glides) {
+  drawLinks(frame, bounds, glides) {
     const { drawn, graph } = this;
     const roles = graph.cards.map(({ isBackdrop, isMarked, cause, stream }) => [isBackdrop, isMarked, cause, stream]);
     const routes = JSON.stringify([graph.links, roles, [...this.boxes], pageLanguage()]);
     const requests = JSON.stringify([frame.n, graph.links.filter(({ count }) => count)]);
     if (routes !== drawn.routes) {
-      const found = routeLinks(graph, this.boxes, layout, (link) => this.ruler.label(link), this.view === "focus");
-      this.lines.show(found);
-      this.legend.replaceChildren(...drawLegend(found.flatMap(({ link, isLatent }) => (isLatent ? [] : link))));
+      this.lines.show(routeLinks(graph, this.boxes, bounds, this.lines.measure(graph.links)));
+      this.legend.replaceChildren(...drawLegend(graph.links));
     }
     for (const layer of glides ? [this.lines.below, this.lines.above, this.lines.labels, this.dots.element] : []) {
       layer.animate({ opacity: [0, 0, 1] }, 340);

@@ -56,7 +56,11 @@ export class Scope {
       if (!thing.system || framed.has(id) || this.context.matches(thing)) return true;
       return this.view === "cluster" && (thing.kind !== "Pod" || thing.health === "down");
     });
-    const cards = shown.filter(({ id, thing }) => thing || shown.some(({ parent }) => parent === id));
+    const ids = new Set(shown.map(({ id }) => id));
+    // An object whose owner is left out stands on its own.
+    const cards = shown
+      .filter(({ id, thing }) => thing || shown.some(({ parent }) => parent === id))
+      .map((card) => (this.view === "objects" && !ids.has(card.parent) ? { ...card, parent: "" } : card));
     const nodes = cards.filter(({ icon }) => icon === "Node").length;
     // A node or an owner shows up to 6 pods before they are grouped. That drops to 3 with more than 4 nodes,
     // and to 2 with more than 12 nodes, or with more than 100 cards in a scene without nodes.

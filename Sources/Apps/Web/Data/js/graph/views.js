@@ -36,8 +36,12 @@ export function viewGraph(frame, view) {
     return { from, to, kind: isRule ? "routes" : isClaim ? "mounts" : TIE_KINDS[kind] };
   });
   if (view === "cluster") return makeGraph(nest(cards, known), links);
-  for (const { id, kind, parent } of things) {
-    if (parent) links.push({ from: parent, to: id, kind: kind === "HTTPRoute" ? "routes" : "owns" });
+  for (const card of cards) {
+    const { id, kind, parent } = card.thing;
+    if (!parent) continue;
+    // A Gateway does not own the routes that attach to it.
+    if (kind === "HTTPRoute") links.push({ from: parent, to: id, kind: "routes" });
+    else card.parent = parent;
   }
   return makeGraph(cards, links);
 }
@@ -116,6 +120,7 @@ function thingCard(thing, view) {
   const { id, kind, name, state, namespace = "default", labels = "" } = thing;
   /** @type {GraphFact[]} */
   const facts = namespace && namespace !== "default" ? [{ label: "ns", text: namespace }] : [];
+  if (view === "objects" && thing.place) facts.push({ text: thing.place });
   if (view === "objects" || kind === "Container") {
     const texts = labels.split(kind === "Container" ? " " : /,(?![^(]*\))/).filter((text) => text && !GENERATED.test(text));
     facts.push(...texts.map((text) => ({ text, isTag: true })));

@@ -26,7 +26,6 @@ export function markName(mark) {
 /** @param {GraphLink["kind"]} kind */
 export function linkName(kind) {
   return {
-    owns: tr("owns", "拥有"),
     selects: tr("selects", "选择"),
     mounts: tr("mounts", "挂载"),
     uses: tr("uses", "使用"),
@@ -52,26 +51,27 @@ export function emptyText(view) {
     ),
     objects: tr(
       "No objects yet. Deployments, ReplicaSets, pods, Services and Ingresses appear here, " +
-        "with lines for what each one owns or selects.",
-      "还没有对象。Deployment、ReplicaSet、Pod、Service 和 Ingress 会显示在这里，连线表示它们拥有或选择了哪些对象。"
+        "each inside its owner, with lines for what it selects.",
+      "还没有对象。Deployment、ReplicaSet、Pod、Service 和 Ingress 会显示在这里，每个对象画在其属主内部，连线表示选择关系。"
     ),
   }[view];
 }
 
 /**
- * A card's accessible name, which also says what lines and nesting show.
+ * Says what a card's colors, lines and nesting show.
  * @param {GraphCard} card
  * @param {Map<string, GraphCard>} cards
  * @param {GraphLink[]} links Those from the card.
  * @param {boolean | null} isMatch
+ * @param {boolean} withText False if the card's own text is read anyway.
  */
-export function describe(card, cards, links, isMatch) {
+export function describe(card, cards, links, isMatch, withText) {
   const comma = tr(", ", "，");
   const title = (/** @type {GraphCard} */ { kind, name }) => [kind, name].filter(Boolean).join(" ");
   const was = (/** @type {string | undefined} */ old) => (old ? tr(` (was ${old})`, `（原为 ${old}）`) : "");
   const tones = { match: tr(" (matches)", "（匹配）"), mismatch: tr(" (does not match)", "（不匹配）") };
   const verdicts = { match: "", mismatch: tr(" (problem)", "（有问题）") };
-  const facts = card.facts.map(({ label, text, tone, isTag, old }) =>
+  const facts = card.facts.filter(({ tone }) => withText || tone).map(({ label, text, tone, isTag, old }) =>
     [label, text].filter(Boolean).join(" ") + (tone ? (isTag ? tones : verdicts)[tone] : "") + was(old)
   );
   const ties = [...groupBy(links, ({ kind }) => kind)].map(([kind, all]) => {
@@ -84,7 +84,7 @@ export function describe(card, cards, links, isMatch) {
   const holder = cards.get(card.parent);
   const namespace = card.thing && card.thing.namespace;
   const words = [
-    (card.number ? `${card.number}. ` : "") + title(card),
+    withText ? (card.number ? `${card.number}. ` : "") + title(card) : card.kind,
     namespace && tr(`namespace ${namespace}`, `命名空间 ${namespace}`),
     card.state,
     healthName(card.health),

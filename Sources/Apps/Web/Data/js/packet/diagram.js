@@ -37,6 +37,7 @@ export class PacketDiagram {
       [...this.devices.values()],
       this.tunnels,
       this.trail,
+      layout.notes.map(({ text, x, y }) => svg("text", { class: "packet-rule", x, y }, text)),
       this.markers
     );
     this.element.style.setProperty("--units", String(layout.width));
@@ -150,6 +151,19 @@ export class PacketDiagram {
     }
   }
 
+  /** Sends the packet and its reply along their whole path, again and again. */
+  loop() {
+    const [first] = this.hops;
+    const start = this.layout.deviceOf(first);
+    const points = this.legs.flatMap((leg) => (leg ? leg.route.points : []));
+    if (!start || points.length === 0) return;
+    const marker = drawPacketMarker(first, start);
+    marker.classList.add("packet-looping");
+    this.markers.append(marker);
+    const { frames, length } = keyframesAlong(points);
+    marker.animate(frames, { duration: Math.min(6000, 900 + 3 * length), iterations: Infinity });
+  }
+
   /**
    * Moves a marker along the legs that its packet has covered between two hops.
    * @param {SVGElement} marker
@@ -163,20 +177,20 @@ export class PacketDiagram {
         ? leg.route.points
         : []
     );
-    let length = 0;
-    const distances = points.map(([x, y], index) => {
-      const last = points[Math.max(0, index - 1)];
-      return (length += Math.hypot(x - last[0], y - last[1]));
-    });
-    if (length === 0) return;
-    marker.animate(
-      points.map(([x, y], index) => ({
-        transform: `translate(${x}px, ${y}px)`,
-        offset: distances[index] / length,
-      })),
-      { duration: Math.min(900, 220 + 1.2 * length), easing: "ease-in-out" }
-    );
+    const { frames, length } = keyframesAlong(points);
+    if (length > 0) marker.animate(frames, { duration: Math.min(900, 220 + 1.2 * length), easing: "ease-in-out" });
   }
+}
+
+/** @param {PacketPoint[]} points The keyframes of a way through them at a constant speed, and its length. */
+function keyframesAlong(points) {
+  let length = 0;
+  const distances = points.map(([x, y], index) => {
+    const last = points[Math.max(0, index - 1)];
+    return (length += Math.hypot(x - last[0], y - last[1]));
+  });
+  const frames = points.map(([x, y], index) => ({ transform: `translate(${x}px, ${y}px)`, offset: distances[index] / (length || 1) }));
+  return { frames, length };
 }
 
 /** @param {PacketHop} hop */
@@ -220,14 +234,13 @@ function drawPacketDevice(box) {
   const { x, y, width, height } = box;
   const [cx, cy] = packetSocket(box);
   const isTall = height > 30;
-  const isDown = box.detail.endsWith("DOWN");
-  const isLoose = box.detail.includes("loose");
+  const { isDown, isLoose } = box;
   const room = width - 33;
   const kinds = new Map([["bridge", tr("bridge", "网桥")], ["vxlan", "VXLAN"], ["tun", "TUN"]]);
   const kind = kinds.get(box.kind) || "";
   const name = shortenPacketLabel(box.name, room / 7.2);
   const detailRoom = (isTall ? room : room - 7.2 * name.length - 8) / 7.2;
-  const state = box.detail.replace("loose", tr("loose", "悬空"));
+  const state = [box.detail, isLoose && tr("loose", "悬空"), isDown && "DOWN"].filter(Boolean).join(" ");
   const first = isDown ? "DOWN" : state.split(" ")[0];
   const fitting = [state, first, first.split("/")[0]].find((text) => text.length <= detailRoom);
   const detail = fitting || (isDown ? "↓" : "");

@@ -22,13 +22,22 @@ const PACKET_GRID = {
 
 const MOST_STRETCH = 1.45;
 
-/** @param {number} room The grid with its rows spread over that height. */
-function stretched(room) {
-  const factor = Math.max(1, Math.min(MOST_STRETCH, room / PACKET_GRID.rowHeight));
+/** The height of a routing rule's line, the width of one of its characters, and the extra height of a veth that has an address. */
+const TEXT = { line: 15, character: 6.6, address: 12 };
+
+/**
+ * The grid with its rows spread over a height.
+ * @param {number} room
+ * @param {{guest: number, veth: number, stack: number}} extra The room that text needs below these three rows.
+ */
+function stretched(room, extra) {
+  const total = extra.guest + extra.veth + extra.stack;
+  const factor = Math.max(1, Math.min(MOST_STRETCH, (room - total) / PACKET_GRID.rowHeight));
   const grid = { ...PACKET_GRID };
-  for (const key of /** @type {const} */ (["vethY", "bridgeY", "stackY", "uplinkY", "wireY", "rowHeight"])) {
-    grid[key] = Math.round(grid[key] * factor);
-  }
+  const aboveStack = extra.guest + extra.veth;
+  /** @type {[keyof PACKET_GRID, number][]} */
+  const shifts = [["vethY", extra.guest], ["bridgeY", aboveStack], ["stackY", aboveStack], ["uplinkY", total], ["wireY", total], ["rowHeight", total]];
+  for (const [key, shift] of shifts) grid[key] = Math.round(grid[key] * factor) + shift;
   grid.machineHeight += grid.uplinkY - PACKET_GRID.uplinkY + Math.round(20 * (factor - 1));
   return grid;
 }
@@ -39,8 +48,9 @@ export class PacketLayout {
    * @param {PacketNetwork} network
    * @param {number} rowWidth The width at which machines wrap to another row.
    * @param {number} room The height that the diagram may spread over. It never shrinks.
+   * @param {boolean} showsRules False to leave out the routes and the NAT rules.
    */
-  constructor(network, rowWidth, room) {
+  constructor(network, rowWidth, room, showsRules) {
     this.network = network;
     this.things = new Map(network.things.map((thing) => [thing.id, thing]));
     /** @type {PacketBox[]} Machines and namespaces. */
@@ -55,6 +65,10 @@ export class PacketLayout {
     this.homes = new Map();
     /** @type {Map<string, string>} */
     this.peers = new Map(network.ties.map((tie) => [tie.from, tie.to]));
+    /** @type {Map<string, string[]>} By the ID of a machine or a namespace. */
+    this.rules = new Map(showsRules ? network.routing.map(({ host, rules }) => [host, rules]) : []);
+    /** @type {{text: string, x: number, y: number}[]} The rules that are drawn. */
+    this.notes = [];
     this.width = 0;
     this.height = 0;
 
@@ -69,7 +83,14 @@ export class PacketLayout {
       if (row.length > 0 && widthOf(row) + machine.width > rowWidth) rows.push([machine]);
       else row.push(machine);
     }
-    const grid = stretched(room / rows.length);
+    const machines = rows.flat();
+    const columns = machines.flatMap((machine) => machine.columns);
+    const height = (/** @type {Thing[]} */ things) => TEXT.line * Math.max(0, ...things.map(({ id }) => this.rulesOf(id).length));
+    const grid = stretched(room / rows.length, {
+      guest: height(columns.flatMap(({ guest }) => guest || [])),
+      veth: columns.some(({ veth }) => veth?.addresses?.length) ? TEXT.address : 0,
+      stack: height(machines.map(({ thing }) => thing)),
+    });
     this.grid = grid;
     const left = rows.length > 1 ? 24 : 2;
     this.width = left + Math.max(280, ...rows.map(widthOf)) - grid.gap + 2;
@@ -77,12 +98,17 @@ export class PacketLayout {
       const top = 2 + index * grid.rowHeight;
       const y = top + grid.wireY;
       let x = left;
+      /** Where the wire that the row's machines share ends. */
+      let end = row.some((machine) => this.hasOwnWire(machine)) ? 0 : this.width - 6;
       for (const machine of row) {
         this.placeMachine(machine, x, top);
-        this.placePort(machine, `wire ${index}`, y);
+        const isApart = this.hasOwnWire(machine);
+        this.placePort(machine, isApart ? `wire of ${machine.thing.id}` : `wire ${index}`, y);
+        if (isApart) this.wires.push([[x + 6, y], [x + machine.width - 12, y]]);
+        else end = Math.max(end, x + machine.width - 12);
         x += machine.width + grid.gap;
       }
-      this.wires.push([[6, y], [this.width - 6, y]]);
+      if (end > 0) this.wires.push([[6, y], [end, y]]);
       if (index > 0) {
         /** @type {PacketPoint[]} */
         const trunk = [[6, y - grid.rowHeight], [6, y]];
@@ -92,6 +118,31 @@ export class PacketLayout {
       this.height = y + 18;
     });
     this.placeSwitches(`wire ${rows.length - 1}`, this.height - 18);
+  }
+
+  /** @param {string} id A machine's or a namespace's. */
+  rulesOf(id) {
+    return this.rules.get(id) || [];
+  }
+
+  /**
+   * Lists the rules of a machine or a namespace.
+   * @param {string} id
+   * @param {number} x
+   * @param {number} top
+   */
+  placeRules(id, x, top) {
+    this.notes.push(...this.rulesOf(id).map((text, index) => ({ text, x, y: top + TEXT.line * (index + 1) })));
+  }
+
+  /** @param {PacketMachine} machine The switch's port at the other end of its uplink. */
+  portOf({ uplink }) {
+    return uplink && this.things.get(this.peers.get(uplink.id) || "");
+  }
+
+  /** @param {PacketMachine} machine True if its port is in no bridge, so that only a router leads to the other machines. */
+  hasOwnWire(machine) {
+    return this.network.switches.includes(this.portOf(machine)?.parent || "");
   }
 
   /** @param {string} id */
@@ -129,7 +180,8 @@ export class PacketLayout {
     const stack = grid.stackWidth + machine.others.length * (grid.otherWidth + 14);
     const bottom = 160 + (machine.others.some(isFlannelTun) ? grid.daemonWidth + 14 : 0);
     const columns = machine.columns.length * grid.column - 20;
-    machine.width = Math.max(bottom, stack, columns) + 12 + 2 * grid.padding;
+    const rules = Math.max(0, ...this.rulesOf(thing.id).map(({ length }) => 2 * grid.socket + TEXT.character * length));
+    machine.width = Math.max(bottom, stack, columns, rules) + 12 + 2 * grid.padding;
     return machine;
   }
 
@@ -170,15 +222,15 @@ export class PacketLayout {
   }
 
   /**
-   * @param {{id: string, kind: string, name: string, state?: string}} thing
+   * @param {Thing} thing
    * @param {number} x
    * @param {number} y
    * @param {number} width
    * @param {number} height
    */
   addDevice(thing, x, y, width, height) {
-    const { id, kind, name } = thing;
-    const box = { id, kind, name, detail: thing.state || "", x, y, width, height };
+    const { id, kind, name, addresses = [], isDown, isLoose } = thing;
+    const box = { id, kind, name, detail: addresses.join(" "), isDown, isLoose, x, y, width, height };
     this.devices.set(id, box);
     return box;
   }
@@ -227,6 +279,7 @@ export class PacketLayout {
     const stack = this.addDevice(routing, x, top + grid.stackY, grid.stackWidth, 34);
     stack.detail = tr("kernel", "内核");
     this.homes.set(thing.id, stack.id);
+    this.placeRules(thing.id, x + 2 * grid.socket, stack.y + stack.height);
     const span = inner - (others.some(isFlannelTun) ? grid.daemonWidth + 14 : 0);
     const exit = uplink && this.addDevice(uplink, x, top + grid.uplinkY, span, span < 200 ? 34 : 28);
     // The higher cost sends a tunnel's packets through its own link to the uplink.
@@ -280,15 +333,16 @@ export class PacketLayout {
       bar = this.addDevice(bridge, x, top + grid.bridgeY - (isNarrow ? 6 : 0), span, isNarrow ? 34 : 26);
       toStack(bar);
     }
-    const port = veth && this.addDevice(veth, x, top + grid.vethY, width, 22);
+    const port = veth && this.addDevice(veth, x, top + grid.vethY, width, 22 + (veth.addresses?.length ? TEXT.address : 0));
     if (port && bar) this.connect(port, bar);
-    else if (port && !port.detail.includes("loose")) toStack(port);
+    else if (port && !port.isLoose) toStack(port);
     if (!guest) return;
     const { id, kind, name } = guest;
     const y = top + grid.guestY;
     const isContinued = index > 0 && machine.columns[index - 1].guest === guest;
     if (isContinued) this.areas[this.areas.length - 1].width += grid.column;
-    else this.areas.push({ id, kind, name, detail: "", x: x - 6, y, width: width + 12, height: 60 });
+    else this.areas.push({ id, kind, name, detail: "", x: x - 6, y, width: width + 12, height: 60 + TEXT.line * this.rulesOf(id).length });
+    if (!isContinued) this.placeRules(id, x - 2, y + 54);
     if (!device) return;
     const end = this.addDevice(device, x, y + 21, width, 34);
     if (port) this.connect(end, port);
@@ -306,7 +360,7 @@ export class PacketLayout {
    */
   placePort(machine, wire, y) {
     const uplink = machine.uplink && this.devices.get(machine.uplink.id);
-    const port = uplink && this.things.get(this.peers.get(uplink.id) || "");
+    const port = this.portOf(machine);
     if (!uplink || !port) return;
     const box = this.addDevice(port, uplink.x, y - 11, 2 * PACKET_GRID.socket, 22);
     box.kind = "port";
@@ -323,16 +377,23 @@ export class PacketLayout {
     const own = this.network.switches.flatMap((id) => this.children(id));
     const unplaced = own.filter((thing) => !this.devices.has(thing.id));
     const width = 220;
-    let x = Math.max(16, (this.width - unplaced.length * (width + 10)) / 2);
+    const routed = own.flatMap(({ id }) => this.devices.get(id) || []);
+    // A router hangs below the shared wire, so that its other port leads away from that wire.
+    let x = routed.length > 0 ? 40 : Math.max(16, (this.width - unplaced.length * (width + 10)) / 2);
     for (const thing of unplaced) {
-      const box = this.addDevice(thing, x, y + 11, width, 22);
+      const box = this.addDevice(thing, x, y + (routed.length > 0 ? 16 : 11), width, 22);
       box.name = this.isRouted(thing.parent) ? tr("router", "路由器") : thing.id;
       const socket = packetSocket(box);
       this.links.push({ from: box.id, to: wire, points: [socket, [socket[0], y]], cost: 1 });
+      for (const port of routed) {
+        const start = packetSocket(port);
+        const below = box.y + box.height + 6;
+        this.links.push({ from: port.id, to: box.id, points: [start, [start[0], below], [socket[0], below], socket], cost: 1 });
+      }
       if (thing.parent && !this.homes.has(thing.parent)) this.homes.set(thing.parent, box.id);
       x += width + 10;
       this.width = Math.max(this.width, x);
-      this.height = y + 36;
+      this.height = box.y + box.height + (routed.length > 0 ? 16 : 3);
     }
   }
 

@@ -1,4 +1,4 @@
-import { el, fillElement, pageLanguage, tr } from "../base.js";
+import { el, fillElement, pageLanguage, reducedMotion, setText, tr } from "../base.js";
 import { SceneSubject } from "../scene/subject.js";
 import { PacketDiagram, isEncapsulated } from "./diagram.js";
 import { PacketHeaders, packetChanges, packetName } from "./headers.js";
@@ -16,6 +16,8 @@ export class PacketScene {
   constructor(container, context) {
     this.context = context;
     this.picture = el("div", { class: "packet-picture" });
+    this.isPaused = false;
+    this.toggle = el("button", { type: "button", class: "quiet packet-pause", onclick: () => this.pause(!this.isPaused) });
     this.headers = new PacketHeaders();
     this.size = el("h2");
     this.story = el("div", { class: "packet-story", tabindex: 0 });
@@ -80,13 +82,13 @@ export class PacketScene {
       return;
     }
     const { network, trace, ping } = data;
-    const layout = new PacketLayout(network, rowWidth, room);
+    const layout = new PacketLayout(network, rowWidth, room, !trace);
     this.diagram = new PacketDiagram(layout, trace || ping || null);
     this.picture.replaceChildren(this.diagram.viewport);
     this.owners = new Map();
     for (const thing of network.things) {
       const owner = thing.name === "eth0" && layout.things.get(thing.parent || "");
-      if (owner) this.owners.set((thing.state || "").split("/")[0], owner.name.replace(/.*\//, ""));
+      if (owner) this.owners.set((thing.addresses?.[0] || "").split("/")[0], owner.name.replace(/.*\//, ""));
     }
     if (trace) {
       this.picture.append(packetLegend(trace));
@@ -95,8 +97,20 @@ export class PacketScene {
     const count = network.omittedMachines;
     if (count > 0) this.picture.append(note(tr(`Machines not shown: ${count}`, `另有 ${count} 台机器未显示`)));
     if (ping && ping.hops.length) this.diagram.show(ping.hops.length - 1);
-    const result = ping && el("p", { class: `packet-result${ping.answered ? "" : " lost"}` }, el("code", null, ping.title), " ", ping.result);
-    fillElement(this.picture, null, [ping && packetLegend(ping), result, hint]);
+    if (!ping) return this.picture.append(hint);
+    const loops = ping.hops.length > 0 && !reducedMotion();
+    if (loops) this.diagram.loop();
+    this.pause(this.isPaused);
+    const tone = ping.answered ? (ping.hasOpenTask ? " unmet" : "") : " lost";
+    const result = el("p", { class: `packet-result${tone}` }, el("code", null, ping.title), " ", ping.result);
+    fillElement(this.picture, null, [packetLegend(ping), result, loops ? this.toggle : hint]);
+  }
+
+  /** @param {boolean} isPaused */
+  pause(isPaused) {
+    this.isPaused = isPaused;
+    this.element.classList.toggle("is-paused", isPaused);
+    setText(this.toggle, isPaused ? tr("Show the packet", "显示数据包动画") : tr("Hide the packet", "隐藏数据包动画"));
   }
 
   /** @param {number} index */

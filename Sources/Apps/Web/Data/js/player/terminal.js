@@ -1,5 +1,5 @@
 import { el, tr } from "../base.js";
-import { wrappedLines } from "../prose/lines.js";
+import { scrollingLines } from "../prose/lines.js";
 import { alignedText, proseBlock } from "../prose/prose.js";
 import { tidyTurns } from "../prose/turns.js";
 
@@ -62,7 +62,7 @@ export class PlayerTerminal {
     return el(
       "div",
       { class: "turn" },
-      turn.before && el("pre", null, wrappedLines(styledRuns(turn.before), this.wide)),
+      turn.before && el("pre", null, scrollingLines(styledRuns(turn.before), this.wide)),
       turn.input !== undefined &&
         el(
           "pre",
@@ -85,7 +85,7 @@ export class PlayerTerminal {
     /** @param {number} end */
     const screen = (end) => {
       const rest = lines.slice(next, end).join("\n").replace(/^\n+/, "");
-      return rest && el("pre", null, wrappedLines(styledRuns(rest), this.wide));
+      return rest && el("pre", null, scrollingLines(styledRuns(rest), this.wide));
     };
     const parts = passages.map(([start, count, block]) => {
       const before = screen(start);

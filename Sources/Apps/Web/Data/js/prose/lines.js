@@ -3,17 +3,18 @@ import { alignedText } from "./prose.js";
 
 /** A line of no more than this many characters fits every screen. */
 const SHORT_LINE = 36;
-/** A line with more cells is not taken for a header. */
-const MOST_COLUMNS = 24;
-/** Longer lines are not tested for being rows. */
-const MOST_ROW_LENGTH = 240;
-/** A row of the histogram that `load` prints. */
-const BAR = /^[ »]+\S.* \d+ +\d+%$/;
-/** A line with several wide gaps and no sentence, such as a row that `grep` has kept. */
-const LONE_ROW = /^(?!.*(\S+ ){4}\S).*\S {3,}\S.* {3,}\S/;
 
 /**
- * Lays out preformatted text so that it wraps with a hanging indent, except for tables, which scroll sideways.
+ * A command's output as one block, which keeps its lines and scrolls sideways.
+ * @param {[className: string, text: string][]} runs
+ * @param {Set<string>} wide
+ */
+export function scrollingLines(runs, wide) {
+  return el("span", { class: "output" }, runs.map(([name, run]) => el("span", { class: name }, alignedText(run, wide))));
+}
+
+/**
+ * Lays out preformatted text so that it wraps with a hanging indent.
  * No character is added or removed, so a copy has the original lines.
  * @param {[className: string, text: string][]} runs
  * @param {Set<string>} wide
@@ -26,19 +27,10 @@ export function wrappedLines(runs, wide) {
   const elements = [];
   /** @type {HTMLElement | null} Short lines share an element, which keeps a long output cheap. */
   let group = null;
-  for (let index = 0; index < lines.length; ) {
-    const rows = texts.slice(index, index + tableLength(texts, index));
-    if (rows.length > 0) {
-      elements.push(drawTable(lines.slice(index, index + rows.length), rows, wide));
-      group = null;
-      index += rows.length;
-      continue;
-    }
-    const text = texts[index];
+  for (const [index, text] of texts.entries()) {
     const { shared, pieces } = styledLine(lines[index], wide);
     const isShort = text.length <= SHORT_LINE && !/[^ -~]/.test(text);
     const className = `line ${isShort ? "is-short " : ""}${shared}`;
-    index += 1;
     if (group && group.className === className) {
       fillElement(group, null, pieces);
       continue;
@@ -66,21 +58,6 @@ function styledLine(line, wide) {
     return name === shared ? parts : el("span", { class: name }, parts);
   });
   return { shared, pieces };
-}
-
-/**
- * @param {[string, string][][]} lines
- * @param {string[]} texts
- * @param {Set<string>} wide
- */
-function drawTable(lines, texts, wide) {
-  const table = el("span", { class: "table" }, lines.map((line, index) => {
-    const { shared, pieces } = styledLine(line, wide);
-    const isHeader = index === 0 && hasHeader(texts, 0);
-    return el("span", { class: `${isHeader ? "is-header " : ""}${shared}` }, pieces);
-  }));
-  table.style.setProperty("--width", String(texts.reduce((most, text) => Math.max(most, text.length), 0)));
-  return table;
 }
 
 /**
@@ -118,46 +95,6 @@ function hangingIndent(text) {
   const indent = text.search(/[^ »]|$/);
   // A deep indent is that of a further value below such a key.
   return padded ? padded[0].length : indent + (indent < 16 ? 2 : 0);
-}
-
-/**
- * The number of lines in the table or histogram that starts at a line; 0 if none does.
- * A table's header has names in capitals or dashes below it, and its rows line up with it.
- * @param {string[]} texts
- * @param {number} first
- */
-function tableLength(texts, first) {
-  /** @param {(text: string) => boolean} isRow */
-  const count = (isRow) => {
-    let end = first;
-    while (end < texts.length && isRow(texts[end])) end += 1;
-    return end - first;
-  };
-  const header = texts[first];
-  if (header.length < MOST_ROW_LENGTH && BAR.test(header)) return count((text) => BAR.test(text));
-  if (!hasHeader(texts, first)) return count((text) => text.length < MOST_ROW_LENGTH && LONE_ROW.test(text));
-  // The messages of events are sentences to read, so they wrap.
-  if (/message\s*$/i.test(header)) return 0;
-  const starts = [...header.matchAll(columnGap(header))].map((match) => Number(match.index) + match[0].length);
-  if (starts.length === 0 || starts.length >= MOST_COLUMNS) return 0;
-  const linesUp = (/** @type {string} */ text) => starts.every((at) => at > text.length || text[at - 1] === header[at - 1]);
-  return count((text) => /^ *\+-/.test(text) || (text.length > starts[0] && linesUp(text)));
-}
-
-/**
- * @param {string[]} texts
- * @param {number} first
- */
-function hasHeader(texts, first) {
-  const header = texts[first];
-  const isNamed = /^[ »|]*[A-Z][^a-z]*$/.test(header.replace(/\([a-z]+\)/g, "")) && !/[^\t -~»]/.test(header);
-  return isNamed || /^ *-+ +-[ -]*$/.test(texts[first + 1] || "");
-}
-
-/** @param {string} header */
-function columnGap(header) {
-  if (header.includes("\t")) return /\t/g;
-  return /^[ »]*\|/.test(header) ? /[^|]\|(?= )/g : /[^ »] {2,}(?=\S)/g;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { el, tr } from "../base.js";
-import { codeLines, unbrokenFlags, wrappedLines } from "./lines.js";
+import { codeLines, scrollingLines, unbrokenFlags, wrappedLines } from "./lines.js";
 import { proseScorecard } from "./scorecard.js";
 import { proseVerdict, verdictIcon } from "./verdict.js";
 import { proseWhy } from "./why.js";
@@ -115,7 +115,7 @@ export function proseBlock(block, choiceTag = "div") {
       const last = block.runs.length - 1;
       /** @type {[string, string][]} */
       const runs = block.runs.map(([style, text], index) => [`prose-${style}`, index === last ? text.trimEnd() : text]);
-      return el("pre", { class: "prose prose-screen" }, wrappedLines(runs, new Set(block.wide)));
+      return el("pre", { class: "prose prose-screen" }, scrollingLines(runs, new Set(block.wide)));
     }
   }
 }

@@ -3,13 +3,11 @@ import { GraphScene } from "../graph/scene.js";
 import { nameControl, viewerButton } from "../viewer/controls.js";
 import { tutorButton } from "./base.js";
 
-/** @typedef {import("./client.js").TutorClient} TutorClient */
-
-/** The course page's replay of a node failure. It asks the server for its stops when it is first shown, and after a click on a node. */
+/** The replay of a node failure, on the course page and the static site. It asks for its stops when it is first shown, and after a click on a node. */
 export class CourseReplay {
-  /** @param {TutorClient} client */
-  constructor(client) {
-    this.client = client;
+  /** @param {(node?: string) => Promise<ReplayStop[]>} fetchStops In the page's language. Without a node, it chooses one. */
+  constructor(fetchStops) {
+    this.fetchStops = fetchStops;
     /** @type {ReplayStop[]} */
     this.stops = [];
     /** @type {Frame[]} One for each stop. */
@@ -67,7 +65,7 @@ export class CourseReplay {
   async load(isNewFailure) {
     const request = ++this.requests;
     clearTimeout(this.timer);
-    const stops = await this.client.send("replay", { node: this.node }).catch(() => null);
+    const stops = await this.fetchStops(this.node).catch(() => null);
     if (request !== this.requests) return;
     if (!stops) {
       this.language = "";

@@ -19,7 +19,7 @@ export class CoursePage {
     this.title = el("h1");
     this.practiceLink = el("a", { href: "#practice", hidden: true });
     this.main = el("main", { class: "course" });
-    this.replay = new CourseReplay(client);
+    this.replay = new CourseReplay((node) => client.send("replay", { node }));
     /** True if a returning learner has opened the replay. */
     this.wantsReplay = false;
     /** The data on display, so that a refresh without news keeps the focus and the choices. */

@@ -2,7 +2,10 @@
 export const SANDBOX_RECIPES = [
   {
     name: ["Deploy and expose", "部署并暴露服务"],
-    about: ["Run three pods behind a Service, and send it a request from another pod.", "在 Service 后面运行三个 Pod，再从另一个 Pod 向它发送请求。"],
+    about: [
+      "Run three pods behind a Service, and send it a request. Then click the Service, and choose Send customers.",
+      "在 Service 后面运行三个 Pod，向它发送请求。然后点击 Service，选择“持续发送请求”。",
+    ],
     commands: [
       "kubectl create deployment web --image=nginx --replicas=3",
       "kubectl expose deployment web --port=80",
@@ -58,3 +61,12 @@ export const SANDBOX_RECIPES = [
     ],
   },
 ];
+
+/** What one click deploys in a new sandbox, and the Service that its customers visit. */
+export const SHOP = {
+  commands: [
+    "kubectl create deployment shop --image=hashicorp/http-echo:1.0 --replicas=3 -- /http-echo -text='Hat shop'",
+    "kubectl expose deployment shop --port=80 --target-port=5678",
+  ],
+  service: "Service default/shop",
+};

@@ -1,6 +1,6 @@
 import { el, onLanguage, setText, tr } from "../base.js";
 import { tutorButton } from "./base.js";
-import { SANDBOX_RECIPES } from "./recipe-list.js";
+import { SANDBOX_RECIPES, SHOP } from "./recipe-list.js";
 
 /** @typedef {import("./session.js").SessionPage} SessionPage */
 /** @typedef {import("./base.js").TutorStorage} TutorStorage */
@@ -23,10 +23,12 @@ export class TutorRecipes {
     this.names = el("div", { class: "recipe-names", role: "group" });
     this.about = el("p");
     this.commands = el("ol");
+    this.shop = tutorButton("", () => this.openShop(), { class: "primary recipe-shop" });
     this.element = el(
       "details",
       { class: "tutor-recipes", open: true, hidden: true },
       this.summary,
+      this.shop,
       this.names,
       this.about,
       this.commands
@@ -38,6 +40,7 @@ export class TutorRecipes {
   async update({ turns, outcome }) {
     if (this.page.key !== "sandbox") return;
     for (const { input } of turns) this.entered.add((input || "").trim());
+    this.shop.hidden = [...this.entered].some(Boolean);
     // The panel makes room once for a learner who has ideas of their own.
     const isOwn = (/** @type {TutorTurn} */ { input }) =>
       input && !SANDBOX_RECIPES.some(({ commands }) => commands.includes(input.trim()));
@@ -55,7 +58,16 @@ export class TutorRecipes {
     this.draw();
   }
 
+  openShop() {
+    const { page } = this;
+    if (page.queue.inputs.length > 0) return;
+    page.source.service = SHOP.service;
+    this.element.open = false;
+    for (const line of SHOP.commands) page.send(line, "text");
+  }
+
   draw() {
+    setText(this.shop, tr("Deploy a shop with customers", "部署一家有顾客的网店"));
     const recipes = SANDBOX_RECIPES.filter(({ needs }) => !needs || (this.machines || []).includes(needs));
     const chosen = recipes[this.storage.get("recipe")] || recipes[0];
     setText(this.summary, tr("Things to try", "可以试试"));

@@ -18,6 +18,8 @@ export class TutorViewer extends Viewer {
     this.latest = 0;
     /** The frame that the timeline's track came with. */
     this.tracked = 0;
+    /** @type {PictureControls | undefined} Those of that frame. */
+    this.controls = undefined;
     /** @type {Frame | null} A frame whose changes play once the text no longer covers the picture. */
     this.unseen = null;
     /** @type {((frame: Frame) => void)[]} */
@@ -70,6 +72,7 @@ export class TutorViewer extends Viewer {
     const frame = await this.playhead.frame(n);
     if (n !== this.latest) return;
     this.tracked = n;
+    this.controls = frame?.controls;
     if (frame) for (const listener of this.listeners) listener(frame);
     if (isNews && isCovered()) this.unseen = frame;
     const track = frame ? sessionTrack(frame) : { stops: [{ n }], prompt: 0, now: 0 };
@@ -102,6 +105,14 @@ function viewerSession(page) {
     async commands(id) {
       const n = source.latest();
       return prompt.element.hidden ? null : commands.get(`${n} ${id}`, () => source.request("commands", n, id));
+    },
+    controls: () => page.viewer?.controls,
+    operate(line) {
+      // The line is right only for the moment that it was made for.
+      if (!isIdle() || page.viewer?.tracked !== source.latest()) return;
+      if (!page.viewer.controls?.onlyInserts) return page.send(line, "text");
+      page.views.choose("text");
+      this.insertLine(line);
     },
     insertLine(line) {
       // Up brings back what the learner was typing.

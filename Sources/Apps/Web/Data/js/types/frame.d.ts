@@ -87,7 +87,7 @@ interface Card {
   state?: string;
   health?: Thing["health"];
   facts?: CardFact[];
-  /** What is inside it, in order: a pod's containers, a node's pods, an image's layers. */
+  /** What is inside it, in order: a pod's containers, the pods of a node or an owner, an image's layers. */
   parts?: Card[];
   /** Its kind in English, such as "Pod", "Container", "Client" or "LoadBalancer". A note has none. */
   icon?: string;
@@ -118,7 +118,7 @@ interface Journey {
 interface Link {
   from: string;
   to: string;
-  kind: "owns" | "selects" | "mounts" | "uses" | "routes" | "sends" | "blocked";
+  kind: "selects" | "mounts" | "uses" | "routes" | "sends" | "blocked";
   label?: string;
   /** The number of real requests that took the link, or were stopped on it. */
   count?: number;
@@ -154,6 +154,8 @@ interface Frame {
   isNewWorld?: boolean;
   /** The index of the first step in the lesson's part. */
   part?: number;
+  /** Absent without a prompt, in an exam, and while a cause is withheld. */
+  controls?: PictureControls;
   /** The ID of the walk's pause. */
   pause?: string;
 }

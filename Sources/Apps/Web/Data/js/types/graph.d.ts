@@ -13,8 +13,6 @@ interface GraphCard extends Omit<Card, "parts"> {
   facts: GraphFact[];
   /** The ID of the card that it is inside of, or the empty string. */
   parent: string;
-  /** The IDs of all cards around it. `makeGraph` sets this. */
-  path?: string;
   /** What the inspector shows for it. */
   thing?: Thing;
   /** Its band inside its holder, or in the Cluster view. */
@@ -54,31 +52,12 @@ interface GraphRect extends GraphSize {
   y: number;
 }
 
-/** Where a card was in its holder. */
-interface GraphPlace {
+/** The cards of one band, in a family or inside a card. */
+interface GraphRow {
   band: number;
-  /** Within its band. */
-  row: number;
-  x: number;
-  y?: number;
-  w: number;
-  /** False if the card has left the picture since. */
-  isShown: boolean;
-}
-
-/** A card while it is laid out. */
-interface GraphCell extends Omit<GraphPlace, "isShown"> {
-  card: GraphCard;
-  old?: GraphPlace;
-  isMachine: boolean;
-  /** The width that it needs, the one that it accepts to stay in a row, and the one that it takes if there is room. */
-  least: number;
-  narrow: number;
-  wanted: number;
-  h: number;
-  head: number;
-  /** Its links to other cards in its holder, in either direction. */
-  ties: { other: GraphCell; link: GraphLink; label: GraphSize }[];
+  cards: GraphCard[];
+  /** Class names that tell the style sheet how much room the lines need. */
+  flags: string[];
 }
 
 /** A card's rectangle, and the height of its own text above its parts. */
@@ -93,8 +72,8 @@ interface GraphRoute {
   /** The four points of a cubic Bézier curve, and evenly spaced samples of it. */
   curve: number[][];
   points: number[][];
-  /** True if it appears only while one of its cards is pointed at, focused or selected. */
-  isLatent: boolean;
+  /** True if it is drawn faintly, because the step is about something else. */
+  isBackdrop: boolean;
   label?: GraphRect;
 }
 

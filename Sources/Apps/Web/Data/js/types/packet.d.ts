@@ -15,7 +15,7 @@ interface PacketSceneData {
 
 /**
  * Machines (no parent), pods, containers and named namespaces (parent: a machine) and devices (id: `HOST/DEVICE`;
- * parent: a namespace, or a bridge for its ports; state: addresses, `loose` and `DOWN`).
+ * parent: a namespace, or a bridge for its ports; they have `addresses`, `isDown` and `isLoose`).
  */
 interface PacketNetwork {
   things: Thing[];
@@ -25,6 +25,16 @@ interface PacketNetwork {
   /** How many pods and containers are not shown. */
   omitted: { machine: string; count: number }[];
   omittedMachines: number;
+  /** The added routes and the NAT rules of machines and named namespaces. */
+  routing: { host: string; rules: string[] }[];
+}
+
+interface Thing {
+  /** With their prefix lengths. */
+  addresses?: string[];
+  isDown?: boolean;
+  /** True for a hand-made veth end without a bridge, an address or a route. */
+  isLoose?: boolean;
 }
 
 interface PacketTrace {
@@ -36,6 +46,8 @@ interface PacketTrace {
   drops: { hop: number; host: string; reason: string }[];
   answered: boolean;
   result: string;
+  /** True for a ping while a task is unsolved, so that a reply is no success. */
+  hasOpenTask?: boolean;
 }
 
 interface PacketHop {
@@ -72,6 +84,8 @@ interface PacketBox {
   kind: string;
   name: string;
   detail: string;
+  isDown?: boolean;
+  isLoose?: boolean;
   x: number;
   y: number;
   width: number;

@@ -15,6 +15,10 @@ interface ViewerSession {
   /** Lets time run until the next change. */
   advance(): void;
   commands(id: string): Promise<ThingCommands | null>;
+  /** Those of the session's latest frame. */
+  controls(): PictureControls | undefined;
+  /** Runs a control's line or, in scored work, only inserts it at the prompt. */
+  operate(line: string): void;
   insertLine(line: string): void;
   insertName(name: string): void;
   /** The switch for a stream of requests to a thing; null if it can have none. */
@@ -70,6 +74,28 @@ interface ThingCommands {
   describe?: string;
   logs?: string;
   why?: string;
+}
+
+/** A button on a card. */
+interface CardControl {
+  action: "delete" | "scaleDown" | "scaleUp" | "unplug" | "plug" | "stop" | "start" | "unlabel";
+  line: string;
+  /** The label that it removes, as `KEY=VALUE`. */
+  label?: string;
+}
+
+interface PictureControls {
+  /** By the ID of a card. */
+  cards: Record<string, CardControl[]>;
+  /** The line that lets time run. */
+  sleep: string;
+  /** True if a command could cost points. */
+  onlyInserts: boolean;
+}
+
+interface SceneContext {
+  controls?(id: string): CardControl[];
+  operate?(line: string): void;
 }
 
 interface FrameSummary {

@@ -36,7 +36,7 @@ export function moveFocusByArrow(panel, event) {
     ["ArrowDown", [0, 1]],
   ]).get(event.key);
   if (!direction || event.defaultPrevented || event.altKey || event.metaKey) return;
-  const origin = event.target instanceof Element && event.target.closest("[data-id]");
+  const origin = event.target instanceof Element && (event.target.closest(".graph-controls")?.previousElementSibling || event.target.closest("[data-id]"));
   if (!origin) return;
   // Comparing top left corners reaches the things inside a container as well as its neighbors.
   const from = origin.getBoundingClientRect();
@@ -68,14 +68,18 @@ export function selectableElements(panel) {
  */
 export function keepOneTabStop(panel) {
   const all = selectableElements(panel);
+  const focused = document.activeElement?.closest(".graph-controls")?.previousElementSibling || document.activeElement;
   const stop =
-    all.find((element) => element === document.activeElement) ||
+    all.find((element) => element === focused) ||
     all.find(({ dataset }) => dataset.id === panel.dataset.stop) ||
     all.find(({ classList }) => classList.contains("is-subject")) ||
     all[0];
-  if (stop && stop === document.activeElement) panel.dataset.stop = stop.dataset.id;
+  if (stop && stop === focused) panel.dataset.stop = stop.dataset.id;
   for (const element of all) {
     const index = element === stop ? 0 : -1;
     if (element.tabIndex !== index) element.tabIndex = index;
+    // Tab leads from a card to its controls.
+    const controls = element.nextElementSibling;
+    for (const button of controls?.matches(".graph-controls") ? controls.querySelectorAll("button") : []) button.tabIndex = index;
   }
 }

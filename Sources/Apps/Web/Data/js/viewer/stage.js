@@ -18,6 +18,7 @@ export class ViewerStage {
    * @param {() => void} onTab Runs when the user has chosen a scene.
    */
   constructor(source, session, announce, onTab) {
+    this.session = session;
     this.announce = announce;
     /** @type {Frame | null} The frame on display. */
     this.frame = null;
@@ -174,6 +175,8 @@ export class ViewerStage {
       select: (id) => this.select(id),
       selected: () => this.selection,
       matches: (thing) => this.selectorBox.matches(thing),
+      controls: (id) => this.session?.controls()?.cards[id] || [],
+      operate: (line) => this.session?.operate(line),
     };
     if (name !== "packet") return new GraphScene(this.tabs.panel, context, name);
     return new PacketScene(this.tabs.panel, context);

@@ -53,8 +53,10 @@ export class Timeline {
     this.now = el("button", { type: "button", class: "timeline-now", onclick: () => this.returnToNow() });
     this.inspect = el("button", { type: "button", class: "timeline-inspect", onclick: () => this.movePrompt(playhead.at) });
     this.forward = el("button", { type: "button", "data-line": "forward", onclick: () => session && session.advance() });
+    /** @type {HTMLElement} */
+    this.sleep = el("button", { type: "button", class: "timeline-sleep", onclick: () => session?.operate(this.sleep.title) });
     /** A page can add its own controls here. */
-    this.extras = el("div", { class: "timeline-extras" }, this.skip, session && [this.inspect, this.forward]);
+    this.extras = el("div", { class: "timeline-extras" }, this.skip, session && [this.inspect, this.forward, this.sleep]);
     const prepare = () => playhead.prepare();
     this.element = el(
       "div",
@@ -134,6 +136,8 @@ export class Timeline {
     this.skip.hidden = !stops.some((stop) => stop.role === "arp" && stop.n === stops[at].n);
     this.inspect.hidden = !track.canMove || at === prompt || motion !== "still";
     this.forward.hidden = !track.canAdvance || at !== now || prompt !== now;
+    this.sleep.title = this.session?.controls()?.sleep || "";
+    this.sleep.hidden = this.forward.hidden || !this.sleep.title;
     this.play.querySelectorAll("path")[0].setAttribute("d", motion === "still" ? ICONS.play : ICONS.pause);
     this.label(stops[at].hop !== undefined, motion !== "still");
   }
@@ -161,6 +165,7 @@ export class Timeline {
     setText(this.skipText, tr("Skip ARP", "跳过 ARP"));
     setText(this.inspect, tr("Inspect here", "在此查看"));
     this.inspect.title = tr("Take the prompt to this moment", "让命令行转到这一时刻");
+    setText(this.sleep, tr("Let time run", "让时间流逝"));
     setText(this.forward, tr("Forward", "前进"));
     this.forward.title = tr("forward: let time run until the next change", "forward：让时间推进到下一个变化");
   }

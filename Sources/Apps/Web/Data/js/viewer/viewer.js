@@ -45,7 +45,7 @@ export class Viewer {
     playhead.track = track;
     playhead.at = track.prompt;
     // A return from the past has changes too, but the session's track knows them from an earlier frame.
-    const isEventful = news && news.track && news.track.stops.some(({ n, index }) => n === news.n && index === 0);
+    const isEventful = news && (!news.track || news.track.stops.some(({ n, index }) => n === news.n && index === 0));
     const hasTicks = news && track.stops.some(({ n, index }) => n === news.n && index === 0);
     const plays = isEventful && hasTicks && !reducedMotion() && !document.hidden && !(await playhead.isLarge(news));
     if (holds()) await (plays ? playhead.autoplay(news) : playhead.seek(track.prompt, true));

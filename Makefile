@@ -7,7 +7,7 @@ BINARY := .build/release/kubestep
 # The build that run, web, classroom and the tests use: everyday, optimized or auto. See scripts/build.
 CONFIGURATION ?= auto
 FIND_PROGRAM = bin=$$(scripts/build $(CONFIGURATION)) && export KUBESTEP="$$PWD/$$bin/kubestep"
-# kubestep-dev holds bench, fuzz, integrity and oracle. It is built beside the program.
+# kubestep-dev holds bench, fuzz, integrity, oracle and site. It is built beside the program.
 BUILD_DEV = scripts/build $(CONFIGURATION) --product=kubestep-dev >/dev/null
 SEEDS ?= 50
 PREFIX ?= /usr/local
@@ -62,8 +62,8 @@ reference:
 	  && "$$KUBESTEP" reference --limits --lang en > docs/reference/limits.md \
 	  && for name in $$("$$KUBESTEP" schema); do "$$KUBESTEP" schema $$name > docs/schemas/$$name.schema.json; done
 
-# A static gallery of the sample transcripts and a sample class report.
-site: build
+# A static site: the showcase lessons for readers, replays of the sample transcripts, and a sample class report.
+site: build-dev
 	@python3 scripts/build_site.py $(BINARY) "$(or $(SITE),.build/site)"
 
 # Regenerates the README's animation from the first lesson's transcript.
@@ -142,7 +142,7 @@ test-cli: needs-test
 	@$(FIND_PROGRAM) && $(BUILD_DEV) && $(PYTEST_SUITE) Tests/Apps/CommandLineTests $(if $(ONLY),-k '$(ONLY)')
 
 test-browser: needs-browser
-	@$(FIND_PROGRAM) && $(PYTEST_SUITE) Tests/Apps/BrowserTests -k 'not playthrough $(if $(ONLY),and ($(ONLY)))'
+	@$(FIND_PROGRAM) && $(BUILD_DEV) && $(PYTEST_SUITE) Tests/Apps/BrowserTests -k 'not playthrough $(if $(ONLY),and ($(ONLY)))'
 
 # Plays whole lessons in Chromium and Firefox ESR, and one through JupyterHub. Screenshots go to .build/screenshots.
 # FIREFOX names a Firefox to use instead of Debian's.

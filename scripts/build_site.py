@@ -1,22 +1,24 @@
-"""Builds a static gallery of the sample transcripts: build_site.py KUBESTEP FOLDER."""
+"""Builds the static site: build_site.py KUBESTEP FOLDER. kubestep-dev must be beside KUBESTEP."""
 
 import base64
 import hashlib
 import json
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from html import escape
+from itertools import product
 from pathlib import Path
 from string import Template
+
+from sample_inputs import SHOWCASE
 
 ROOT = Path(__file__).resolve().parents[1]
 SAMPLES = ROOT / "transcripts"
 ASSETS = ROOT / "Sources/Apps/Web/Data"
-SCREENSHOT = ROOT / "docs/images/web.gif"
+LANGUAGES = ("en", "zh-Hans")
 GENERATOR = '<meta name="generator" content="kubestep gallery">'
 SANDBOXES = {
     "sandbox-branches": ("Rewind and branch", "回退与分支"),
@@ -46,25 +48,35 @@ def hash_source(text: str) -> str:
     return f"'sha256-{base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()}'"
 
 
-def bundled(*names: str) -> list[str]:
+def render(name: str, data: str, **fields: str) -> str:
+    """Fills in scripts/NAME.html, with the front end's page of the same name and its JSON data."""
     with tempfile.TemporaryDirectory() as folder:
         run(ROOT / "scripts/bundle", folder)
-        return [Path(folder, name).read_text(encoding="utf-8") for name in names]
-
-
-def index_page(version: str, lessons: list[str], sandboxes: list[str], has_screenshot: bool) -> str:
-    style, script = bundled("gallery.css", "gallery.js")
-    picture = (
-        '<a href="docker-and-kubernetes.en.html"><img src="web.gif" '
-        'alt="The first lesson: customers keep coming while a container crashes and a node fails"></a>'
-    )
-    return Template((ROOT / "scripts/gallery.html").read_text(encoding="utf-8")).substitute(
+        style, script = (Path(folder, f"{name}.{suffix}").read_text(encoding="utf-8") for suffix in ("css", "js"))
+    return Template((ROOT / f"scripts/{name}.html").read_text(encoding="utf-8")).substitute(
         policy=f"default-src 'none'; script-src {hash_source(script)}; style-src {hash_source(style)}; "
-        "img-src 'self' data:; base-uri 'none'; form-action 'none'",
+        "img-src data:; base-uri 'none'; form-action 'none'",
         icon="data:image/svg+xml;base64," + base64.b64encode((ASSETS / "icon.svg").read_bytes()).decode(),
         style=style,
         script=script,
-        screenshot=picture if has_screenshot else "",
+        data=data,
+        **fields,
+    )
+
+
+def write_reader(kubestep: Path, site: Path, lesson: str, language: str) -> None:
+    data = run(f"{kubestep}-dev", "site", language, lesson)
+    page = render("reader", data, language=language, title=escape(json.loads(data)["title"]))
+    (site / f"{lesson}.{language}.read.html").write_text(page, encoding="utf-8")
+
+
+def index_page(kubestep: Path, readers: dict[str, list[str]], lessons: list[str], sandboxes: list[str]) -> str:
+    failures = ",".join(f'"{language}":' + run(f"{kubestep}-dev", "site", language) for language in LANGUAGES)
+    return render(
+        "gallery",
+        "{" + failures + "}",
+        english="\n".join(readers["en"]),
+        chinese="\n".join(readers["zh-Hans"]),
         lessons="\n".join(lessons),
         sandboxes="\n".join(sandboxes),
         report=card(
@@ -72,7 +84,7 @@ def index_page(version: str, lessons: list[str], sandboxes: list[str], has_scree
             ("Sample class report", "班级报告示例"),
             ("Generated data, no real students", "数据由脚本生成，不涉及真实学生"),
         ),
-        version=escape(version),
+        version=escape(run(kubestep, "--version").split()[-1]),
     )
 
 
@@ -85,13 +97,16 @@ def main(kubestep: Path, site: Path) -> None:
     site.mkdir(parents=True, exist_ok=True)
 
     names, lessons, sandboxes = [], [], []
+    readers: dict[str, list[str]] = {language: [] for language in LANGUAGES}
     for lesson in json.loads(run(kubestep, "lessons", "--json"))["lessons"]:
-        name = f"{lesson['id']}.en"
+        name, steps, minutes = f"{lesson['id']}.en", lesson["steps"], lesson["minutes"]
+        title = (lesson["title"]["en"], lesson["title"]["zh-Hans"])
+        facts = (f"{steps} steps, {minutes} minutes", f"{steps} 个步骤，{minutes} 分钟")
         if (SAMPLES / f"{name}.cast").exists():
-            steps, minutes = lesson["steps"], lesson["minutes"]
-            facts = (f"{steps} steps, {minutes} minutes", f"{steps} 个步骤，{minutes} 分钟")
             names.append(name)
-            lessons.append(card(f"{name}.html", (lesson["title"]["en"], lesson["title"]["zh-Hans"]), facts))
+            lessons.append(card(f"{name}.html", title, facts))
+        for language in LANGUAGES if lesson["id"] in SHOWCASE else ():
+            readers[language].append(card(f"{lesson['id']}.{language}.read.html", title, facts))
     for name in sorted(path.stem for path in SAMPLES.glob("sandbox-*.cast")):
         names.append(name)
         sandboxes.append(card(f"{name}.html", SANDBOXES.get(name, (name, name))))
@@ -103,6 +118,7 @@ def main(kubestep: Path, site: Path) -> None:
 
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         pages = list(pool.map(convert, names))
+        list(pool.map(lambda page: write_reader(kubestep, site, *page), product(SHOWCASE, LANGUAGES)))
     # The sample class includes edited transcripts, so grading exits with 4.
     report = ["--format", "html", "--lang", "en", "--assignment", "assignment.yaml", "--roster", "roster.csv"]
     run(kubestep, "grade", "generated-class.zip", *report, "--output", site / "class", allowed=(4,))
@@ -110,10 +126,7 @@ def main(kubestep: Path, site: Path) -> None:
     for page in [*pages, site / "class/index.html", *site.glob("class/replay-*.html")]:
         page.chmod(0o644)
 
-    if SCREENSHOT.exists():
-        shutil.copyfile(SCREENSHOT, site / "web.gif")
-    version = run(kubestep, "--version").split()[-1]
-    index.write_text(index_page(version, lessons, sandboxes, SCREENSHOT.exists()), encoding="utf-8")
+    index.write_text(index_page(kubestep, readers, lessons, sandboxes), encoding="utf-8")
     print(index)
 
 

@@ -5,5 +5,8 @@ import CLI
 struct DevCommands: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "kubestep-dev", version: Kubestep.configuration.version,
-    subcommands: [BenchCommand.self, FuzzCommand.self, IntegrityCommand.self, OracleCommand.self])
+    subcommands: [
+      BenchCommand.self, FuzzCommand.self, IntegrityCommand.self, OracleCommand.self,
+      SiteCommand.self,
+    ])
 }

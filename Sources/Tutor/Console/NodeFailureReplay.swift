@@ -9,7 +9,7 @@ import Tree
 /// replaces that node's pod.
 @MainActor
 package enum NodeFailureReplay {
-  private static let nodes: [String] = ["node-1", "node-2", "node-3"]
+  package static let nodes: [String] = ["node-1", "node-2", "node-3"]
   /// A cache of the results of `simulate`, by node name.
   private static var failures: [String: [Console]] = [:]
 

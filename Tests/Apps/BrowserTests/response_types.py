@@ -23,7 +23,7 @@ RECORD = """(() => {
 })()"""
 # The first pattern that matches the end of a path gives the type.
 TYPES = {
-    r"^page": "TutorSettings | TeacherSettings | Recording | ReportData | null",
+    r"^page": "TutorSettings | TeacherSettings | Recording | ReportData | ReaderScript | SiteFailures | null",
     r"/teacher/api/(\w+)": r'TeacherActions["\1"][1]',
     r"/frames/\d+": "Frame",
     r"/scenes/\d+/.+": "SceneSequence",

@@ -75,6 +75,14 @@ extension Walkthrough {
     return reader
   }
 
+  /// The options of the open question or, without options, its right and its common wrong answers.
+  package var likelyAnswers: [String] {
+    guard isAsking else { return [] }
+    if let options = controls.choices, options.form == .choice { return options.letters }
+    guard let question = currentQuestion else { return [] }
+    return [question.right(in: console).joined(separator: " ")] + question.wrong
+  }
+
   package var openQuestion: String? {
     guard isAsking, !isOnDetour else { return nil }
     for case .question(let parts) in questionBlocks.map(\.content) {

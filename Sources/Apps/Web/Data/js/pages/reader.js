@@ -1,0 +1,4 @@
+import { pageData } from "../base.js";
+import { Reader } from "../player/reader.js";
+
+new Reader(pageData()).start();

@@ -1,0 +1,58 @@
+import Console
+import LessonContent
+import Lessons
+import Tree
+
+/// A lesson that is played in advance for a static page, with the reply to each likely guess.
+///
+/// `js/types/reader.d.ts` describes the data.
+package struct ReaderScript {
+  private var pictures = PagePictures(budget: 2 * TranscriptPage.byteLimit)
+  private var lastFrame: ViewFrame?
+  private var screens: [Value] = []
+  private let title: String
+
+  /// - Parameter opening: a lesson that has had no input.
+  package init(_ opening: Walkthrough) {
+    var lesson: Walkthrough = opening
+    title = lesson.lesson.text(in: lesson.language).title
+    var spans: [Span] = lesson.takeSpans()
+    var line: String = ""
+    // The result card is left out, because a reader earns no points.
+    while !lesson.isComplete {
+      let canSkip: Bool = lesson.controls.actions.contains { $0.line == "skip" }
+      add(spans, of: lesson, after: line, canSkip: canSkip)
+      line = canSkip ? "skip" : ""
+      spans = lesson.run(line, readFile: Console.noDisk)
+    }
+  }
+
+  private mutating func add(
+    _ spans: [Span], of lesson: Walkthrough, after line: String, canSkip: Bool
+  ) {
+    let frame = ViewFrame(lesson, input: line, previous: lastFrame)
+    pictures.add(frame)
+    lastFrame = frame
+    let request: String = lesson.step.kind == .task ? "solution" : "result"
+    let awaited: String = lesson.isAsking ? "guess" : canSkip ? request : "continue"
+    screens.append([
+      "blocks": SessionLog.blocks(of: spans), "awaits": .string(awaited),
+      "hasChoices": .bool(lesson.controls.choices?.form == .choice),
+      "guesses": .array(lesson.likelyAnswers.map { Self.reply(to: $0, in: lesson) }),
+    ])
+  }
+
+  private static func reply(to answer: String, in asking: Walkthrough) -> Value {
+    var copy: Walkthrough = asking
+    let spans: [Span] = copy.run("answer " + answer, readFile: Console.noDisk)
+    let staysOpen: Bool = copy.isAsking && copy.openQuestion == asking.openQuestion
+    return [
+      "answer": .string(answer), "blocks": SessionLog.blocks(of: spans),
+      "staysOpen": .bool(staysOpen),
+    ]
+  }
+
+  package var tree: Value {
+    ["title": .string(title), "screens": .array(screens), "pictures": pictures.tree]
+  }
+}

@@ -53,8 +53,17 @@ def record_screen(page: Page) -> list[Image.Image]:
     return frames
 
 
+def record_control(page: Page) -> list[Image.Image]:
+    """Plugs the lost node back in with the button on its card."""
+    typed = page.locator(".tutor-echo").count()
+    page.get_by_role("button", name="Plug: node-2").click()
+    page.locator(".tutor-echo").nth(typed).wait_for()
+    page.wait_for_selector('main[data-busy="false"]')
+    return record_screen(page)
+
+
 def record_steps(page: Page, url: str) -> list[Image.Image]:
-    """Types the sample's inputs, and records each question of the steps and its answer."""
+    """Types the sample's inputs, and records each question of the steps, its answer, and then a control."""
     frames: list[Image.Image] = []
     page.goto(f"{url}?open=lesson/{LESSON}")
     page.wait_for_selector('main[data-busy="false"]')
@@ -71,7 +80,7 @@ def record_steps(page: Page, url: str) -> list[Image.Image]:
         if is_answer:
             frames += record_screen(page)
         if is_answer and record["step"] == STEPS[-1]:
-            return frames
+            return frames + record_control(page)
     sys.exit(f"the sample has no answer in the step {STEPS[-1]}")
 
 

@@ -520,7 +520,7 @@ steps:
               - {id: b, when: [*evicted, *waits]}
               - {id: c, when: [{not: [*evicted]}]}
       - id: ready
-        event: {change: ready, kind: pod}
+        event: {change: endpoint-added, name: catalog}
     proves:
       - {output: "sleep 30; curl -s http://203.0.113.10", contains: Hat shop}
       - {output: kubectl get pods, contains: Terminating}

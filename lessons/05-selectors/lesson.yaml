@@ -396,6 +396,7 @@ steps:
   - id: service
     kind: task
     picture: svc/prod pod/a* plain
+    result: svc/prod pod/a* labels
     diagnosis: true
     points: 3
     mark: [Selector]

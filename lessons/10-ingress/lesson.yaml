@@ -131,6 +131,7 @@ steps:
   # It copies the address of its own Service to each Ingress every 60 seconds: internal/ingress/status/status.go.
   - id: controller
     kind: walk
+    stage: svc/tea svc/books ingress/shops
     autostart: true
     picture: ingress-nginx:svc/ingress-nginx-controller ingress/shops plain ingress-nginx:pod/ingress-nginx-controller-*
     needs:
@@ -268,6 +269,7 @@ steps:
   - id: lost
     kind: task
     picture: request/http://toys.example
+    result: request/http://toys.example ingress/toys ingress/shops plain .spec.ingressClassName
     diagnosis: true
     mark: ["404"]
     before:
@@ -378,6 +380,7 @@ steps:
     kind: task
     diagnosis: true
     picture: request/http://music.example
+    result: request/http://music.example svc/films
     points: 6
     before:
       - kubectl apply -f media.yaml

@@ -189,5 +189,5 @@ revisions:
   - {subject: lesson-troubleshooting, number: 11, releases: [], contents: ["89f1ad9a93211462d4e2e3d6e073d026"]}
   - {subject: quiz, number: 18, releases: [], contents: ["4fb674fd967685d685782503f7f023e5"]}
   - {subject: exam, number: 18, releases: [], contents: ["5deee0230fe685529ac54fae1837c0bf"]}
-  - {subject: lesson-docker-and-kubernetes, number: 14, releases: [], contents: ["6b68e30e66cf3341be619bb36c233a6c"]}
   - {subject: lesson-network-by-hand, number: 4, releases: [], contents: ["da7a45e5dc5fb0659c899ee10ad9d947"]}
+  - {subject: lesson-docker-and-kubernetes, number: 15, releases: [], contents: ["7353e5a0494b782812f3df768638dcc7"]}

@@ -33,8 +33,14 @@ package struct ReaderScript {
     let frame = ViewFrame(lesson, input: line, previous: lastFrame)
     pictures.add(frame)
     lastFrame = frame
-    let request: String = lesson.step.kind == .task ? "solution" : "result"
-    let awaited: String = lesson.isAsking ? "guess" : canSkip ? request : "continue"
+    let awaited: String =
+      if lesson.isAsking {
+        "guess"
+      } else if canSkip {
+        lesson.step.kind == .task ? "solution" : "result"
+      } else {
+        "continue"
+      }
     screens.append([
       "blocks": SessionLog.blocks(of: spans), "awaits": .string(awaited),
       "hasChoices": .bool(lesson.controls.choices?.form == .choice),

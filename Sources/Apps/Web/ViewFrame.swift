@@ -94,12 +94,8 @@ package struct ViewFrame: Sendable {
     tree["objects"] = scenes.objects.tree
     tree["requests"] = .array(scenes.requests)
     let focus: Focus = focus
-    // The latest ping that was typed, or else that of the task's first goal.
-    let sent: [RequestTally]? =
-      focus.addsTraffic ? focus.traffic?.reversed() : focus.stage.goal?.requests
-    let ping: SentRequest? = sent?.map(\.request).first { $0.program == "ping" }
     tree["packet"] = snapshot.packetScene(
-      &cache, ping: scene == .packet ? ping : nil, hasOpenTask: focus.stage.hasOpenTask)
+      &cache, pings: scene == .packet ? focus.pings : [], hasOpenTask: focus.stage.hasOpenTask)
     let graph: CardGraph = Illustrator(snapshot, focus.at(snapshot.steppedChange)).graph
     graph.write(to: &tree)
     if hasPrompt { tree["controls"] = controls(of: graph, scenes) }
@@ -239,5 +235,14 @@ package struct ViewFrame: Sendable {
       return true
     }
     return step.world != nil || !step.before.isEmpty
+  }
+}
+
+extension Focus {
+  /// The last ping that was typed, or else those of a task's goals.
+  fileprivate var pings: [SentRequest] {
+    let sent: [RequestTally] = (addsTraffic ? traffic : stage.goal?.requests) ?? []
+    let pings: [SentRequest] = sent.map(\.request).filter { $0.program == "ping" }
+    return addsTraffic ? pings.suffix(1) : pings
   }
 }

@@ -95,6 +95,7 @@ struct NetworkExcerpt {
         .map { .string($0.name) })
     tree["omitted"] = .array(
       omitted.map { ["machine": .string($0.machine), "count": .int(Int64($0.count))] })
+    tree["hidesState"] = .bool(hidesCauses)
     tree["routing"] = .array(
       spaces.filter { !hidesCauses && ($0.netnsName != nil || isMachine($0)) }.map {
         ["host": .string($0.name), "rules": .array(routingRules(of: $0).map(Value.string))]
@@ -110,7 +111,7 @@ struct NetworkExcerpt {
   /// The routes that were added to a namespace, and the NAT rules of its built-in chains.
   private func routingRules(of space: NetworkNamespace) -> [String] {
     // A machine has its default route from the start.
-    let added: [Route] = space.routes.filter {
+    let added: [Route] = fabric.view(of: space.id).routes.filter {
       $0.origin != .kernel && !(isMachine(space) && $0.destination.length == 0)
     }
     let routes: [String] = added.map { route in

@@ -21,10 +21,10 @@ extension Snapshot {
     return packetScene(&cache)
   }
 
-  /// - Parameter ping: a request to draw on the network, unless a trace is under way.
+  /// - Parameter pings: requests, of which the one with the longest path is drawn unless a trace is under way.
   /// - Parameter hasOpenTask: true while a task is unsolved, so that a reply is no success.
   package func packetScene(
-    _ cache: inout SceneCache, ping: SentRequest? = nil, hasOpenTask: Bool = false
+    _ cache: inout SceneCache, pings: [SentRequest] = [], hasOpenTask: Bool = false
   ) -> Value {
     if let walk = listedTrace ?? traceWalk {
       return [
@@ -43,7 +43,8 @@ extension Snapshot {
       "network": network.tree(in: world, hidesCauses: hidesCauses), "trace": .null,
       "position": .int(0),
     ]
-    tree["ping"] = ping.flatMap { path(of: $0, hasOpenTask: hasOpenTask) }
+    tree["ping"] = pings.compactMap { path(of: $0, hasOpenTask: hasOpenTask) }
+      .max { $0.list(".hops").count < $1.list(".hops").count }
     return tree
   }
 

@@ -66,6 +66,7 @@ def test_a_diagnosis_has_no_controls_and_marks_no_device(page, begin):  # noqa: 
     begin("lesson/network-by-hand@real-repair")
     expect(page.locator('[data-device="node-1/cni0"]')).to_be_visible()
     expect(page.locator(".packet-device.down, .packet-rule, .timeline-sleep:visible")).to_have_count(0)
+    expect(page.locator("#scene-packet")).to_contain_text("hides routes and link states")
     page.get_by_role("tab", name="Cluster").click()
     expect(page.locator('#scene-cluster [data-id="Node node-1"]')).to_be_visible()
     expect(page.locator(".graph-controls button")).to_have_count(0)

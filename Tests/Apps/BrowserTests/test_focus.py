@@ -291,3 +291,14 @@ def test_only_a_quiz_question_with_a_workload_has_a_picture(page, kubestep, tmp_
         blank["defrag" in question] = page.locator(".viewer-blank").is_visible()
         page.keyboard.press("ArrowRight")
     assert blank == {True: True, False: False}
+
+
+def test_a_part_does_not_inherit_the_look_of_its_holder(page, draw):
+    look = """(it) => [...it.querySelectorAll(".graph-name, .graph-state, .graph-tile")]
+      .map((part) => [getComputedStyle(part).color, getComputedStyle(part).opacity])"""
+    part = card("Job", "a", "0/1 complete")
+    looks = []
+    for fields in [{}, {"health": "down"}, {"isBackdrop": True}]:
+        draw([card("CronJob", "owner", parts=[part], **fields)])
+        looks.append(find(page, "Job a").evaluate(look))
+    assert len(looks[0]) == 3 and looks == [looks[0]] * 3

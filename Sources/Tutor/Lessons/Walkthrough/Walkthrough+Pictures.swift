@@ -37,7 +37,7 @@ extension Walkthrough {
   /// True if a picture of many requests could give away an answer. Such a stream shows the present,
   /// so it reveals a prediction only if requests decide the result.
   package var hidesStream: Bool {
-    if isDiagnosing { return true }
+    if isDiagnosing || waitingPause?.inspection?.command.runsNetworkClient == true { return true }
     guard isAsking, !isOnDetour, let question = currentQuestion else { return false }
     let lines: [String] = question.experiment + question.answerSource.commands.map(\.text)
     return step.kind == .question

@@ -66,14 +66,14 @@ extension Illustrator {
       graph.cards[id]?.facts.removeAll { $0.label.isEmpty && $0.text == node }
       graph.cards[id]?.facts.insert(Card.Fact(text: node), at: 0)
     }
-    // A node without its pods would look idle.
+    // Without the learner's pods, a node would look idle.
     var counts: [String: Int] = [:]
     for case let pod as Object<Pod> in world.api.store.tables[Catalog.pods].records
     where !Panorama.isSystem(pod.namespace) && !pod.body.isTerminal {
       counts[pod.spec.nodeName, default: 0] += 1
     }
     for node in nodes {
-      let count: Int = counts[Panorama.parts(of: node).key.name] ?? 0
+      guard let count = counts[Panorama.parts(of: node).key.name] else { continue }
       graph.cards[node]?.note("", say(count == 1 ? "1 pod" : "\(count) pods", "\(count) 个 Pod"))
     }
     for holder in nodes + ["Unscheduled"] { graph.remove("More in " + holder) }

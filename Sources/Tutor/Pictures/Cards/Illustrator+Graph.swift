@@ -136,6 +136,9 @@ extension Illustrator {
     if pod.isBeingDeleted || !pod.isMarkedReady, Panorama.isLost(pod, in: world.api) {
       graph.cards[id]?.state += say(", node lost", "，节点失联")
     }
+    if pod.metadata.controller?.kind == "Node" {
+      graph.cards[id]?.note("", say("mirror of a static pod", "静态 Pod 的镜像 Pod"))
+    }
     for (target, isMounted) in Panorama.references(of: pod) {
       if isMounted, wants(.mounts), graph.cards[target] == nil {
         let (kind, key): (String, ObjectKey) = Panorama.parts(of: target)

@@ -148,7 +148,7 @@ def test_why_hides_credentials_in_helm_values():
     ("check", "expected"),
     [
         ({"output": "test -f a && echo same", "equals": "same"}, "[ ] Done Sample solution"),
-        ({"output": "kubectl get pods -o name | wc -l", "equals": 2}, "$ kubectl get pods -o name # expected: 2 lines pod/web-"),
+        ({"output": "kubectl get pods -o name | wc -l", "equals": 2}, "get pods -o name # expected: 2 lines pod/web-"),
         (
             {"object": "deploy/web", "matches": {"$anyOf": [{"a": 1, "b": 2}, {"spec": {"replicas": 2}}]}},
             ".spec.replicas: expected 2, found 1",

@@ -38,11 +38,11 @@ def test_a_failed_request_ends_at_its_endpoint(web):
 
 def test_a_client_that_exits_with_an_error_has_no_check_mark(web):
     redis = ["kubectl run cache --image=redis:7 --port=6379 --expose", "kubectl run client --image=nginx"]
-    frame = frame_after(web, *redis, "kubectl exec client -- curl -s -m 2 cache:6379")
-    assert "exit status" in frame["outcome"] and "OK" not in frame["outcome"]
-    frame = frame_after(web, "echo", service="Service default/cache")
+    frame = frame_after(web, *redis, service="Service default/cache")
     (customer,) = [card for card in frame["picture"] if "stream" in card]
     assert {"text": "no HTTP response", "tone": "mismatch", "isHeading": True} in customer["facts"]
+    frame = frame_after(web, "kubectl exec client -- curl -s -m 2 cache:6379")
+    assert "exit status" in frame["outcome"] and "OK" not in frame["outcome"]
 
 
 def test_an_unchanged_count_of_endpoints_is_not_the_outcome(web):

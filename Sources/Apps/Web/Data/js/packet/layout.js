@@ -24,6 +24,8 @@ const MOST_STRETCH = 1.45;
 
 /** The height of a routing rule's line, the width of one of its characters, and the extra height of a veth that has an address. */
 const TEXT = { line: 15, character: 6.6, address: 12 };
+/** Splits a rule into lines that fit a machine with two columns. A match stays with its flag. */
+const RULE_LINE = /\S.{0,34}(?= (?:!|(?<!! )-)|$)|\S.*/g;
 
 /**
  * The grid with its rows spread over a height.
@@ -66,7 +68,7 @@ export class PacketLayout {
     /** @type {Map<string, string>} */
     this.peers = new Map(network.ties.map((tie) => [tie.from, tie.to]));
     /** @type {Map<string, string[]>} By the ID of a machine or a namespace. */
-    this.rules = new Map(showsRules ? network.routing.map(({ host, rules }) => [host, rules]) : []);
+    this.rules = new Map(showsRules ? network.routing.map(({ host, rules }) => [host, rules.flatMap((it) => it.match(RULE_LINE) || [])]) : []);
     /** @type {{text: string, x: number, y: number}[]} The rules that are drawn. */
     this.notes = [];
     this.width = 0;

@@ -94,6 +94,7 @@ export class PacketScene {
       this.picture.append(packetLegend(trace));
       return;
     }
+    if (network.hidesState) this.picture.append(note(tr("In this task, the picture hides routes and link states.", "在这个任务中，图示不显示路由和接口状态。")));
     const count = network.omittedMachines;
     if (count > 0) this.picture.append(note(tr(`Machines not shown: ${count}`, `另有 ${count} 台机器未显示`)));
     if (ping && ping.hops.length) this.diagram.show(ping.hops.length - 1);

@@ -25,6 +25,8 @@ interface PacketNetwork {
   /** How many pods and containers are not shown. */
   omitted: { machine: string; count: number }[];
   omittedMachines: number;
+  /** True while the learner must find a fault. No device is then marked as down, and `routing` is empty. */
+  hidesState: boolean;
   /** The added routes and the NAT rules of machines and named namespaces. */
   routing: { host: string; rules: string[] }[];
 }

@@ -499,7 +499,7 @@ steps:
     kind: walk
     autostart: true
     stage: customer request/svc/catalog nodes
-    picture: nodes plain
+    picture: nodes svc/catalog plain
     before: kubectl expose deployment catalog --port=5678
     needs:
       - {count: deployments, equals: 6}

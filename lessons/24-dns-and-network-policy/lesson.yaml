@@ -335,7 +335,8 @@ steps:
       - &stub sed -i 's/rewirte/rewrite/; s/^    }$/&\n    lab.example:53 {\n        forward . 10.96.53.53\n    }/' coredns.yaml
       - kubectl replace -f coredns.yaml && kubectl rollout restart deployment coredns -n kube-system
     others:
-      - [*save, *stub, kubectl replace -f coredns.yaml, sleep 120]
+      # A crashed pod can wait five minutes for its next start.
+      - [*save, *stub, kubectl replace -f coredns.yaml, sleep 420]
       - - kubectl get configmap coredns -n kube-system -o yaml | sed 's/rewirte/rewrite/; s/^        ready/&\n        forward lab.example 10.96.53.53/' | kubectl replace -f -
         - kubectl delete pods -n kube-system -l k8s-app=kube-dns
     attempts:

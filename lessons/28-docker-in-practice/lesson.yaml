@@ -302,6 +302,7 @@ steps:
               - {id: b, when: [{output: *orders, contains: 0 rows}]}
       - id: back
         event: {change: exited, name: shop-migrate-1}
+        picture: container/shop-db-1 container/shop-migrate-1 mounts
         inspect: {command: docker compose exec db psql -U postgres -c 'select * from orders', shows: 0 rows}
 
   # /reference/compose-file/volumes/. postgres, "PGDATA".

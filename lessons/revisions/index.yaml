@@ -175,7 +175,7 @@ revisions:
   - {subject: lesson-manifests, number: 10, releases: [], contents: ["758220312e5de28a3064c8661a7bf142"]}
   - {subject: lesson-services, number: 12, releases: [], contents: ["d8c1e176c27f77728decf139a179ef3a"]}
   - {subject: lesson-ingress, number: 12, releases: [], contents: ["bc39a5993c9932e57cfcd0f50684f6ae","be5bff5d3f65d303cae0c474cff1cd77"]}
-  - {subject: lesson-docker-in-practice, number: 3, releases: [], contents: ["58607c03c10a6b006e18d1079d961a9a"]}
+  - {subject: lesson-docker-in-practice, number: 3, releases: [], contents: ["58607c03c10a6b006e18d1079d961a9a","802cc28f5a98a46cf5c7b7b5267b2d60","ff9b82f12fc938b361ec60a5a592fce6"]}
   - {subject: lesson-jobs-and-quotas, number: 6, releases: [], contents: ["dcce0c673ed384e6333fa9b4a7e77621"]}
   - {subject: lesson-flannel, number: 15, releases: [], contents: ["6225c71a1468168443bbf490755e5197","ae52682a09f31e741b280ba10065dc95"]}
   - {subject: lesson-load-balancers, number: 10, releases: [], contents: ["96dc368e0b679256b7dc79ae2109f5a3"]}
@@ -190,4 +190,5 @@ revisions:
   - {subject: quiz, number: 18, releases: [], contents: ["4fb674fd967685d685782503f7f023e5"]}
   - {subject: exam, number: 18, releases: [], contents: ["5deee0230fe685529ac54fae1837c0bf"]}
   - {subject: lesson-network-by-hand, number: 4, releases: [], contents: ["da7a45e5dc5fb0659c899ee10ad9d947"]}
-  - {subject: lesson-docker-and-kubernetes, number: 15, releases: [], contents: ["7353e5a0494b782812f3df768638dcc7"]}
+  - {subject: lesson-docker-and-kubernetes, number: 15, releases: [], contents: ["7353e5a0494b782812f3df768638dcc7","f3bb78ab7726254488897da9dc8f7650","b32f9ee3d737476011e27dfb73254995"]}
+  - {subject: lesson-dns-and-network-policy, number: 5, releases: [], contents: ["155969194588d1ed87f16b97b96e3004"]}

@@ -39,8 +39,9 @@ extension Illustrator {
       return cards(of: [world.newTally(of: last)])
     }
     if url.hasPrefix("svc/") {
-      let services: [any Record] = stage.streams ? records(named: Framing.Subject(url)) : []
-      return (services.first as? Object<Service>).map(streamCards(to:)) ?? []
+      let service = Framing.Subject(url)
+      guard stage.streams else { return cards(named: service) }
+      return (records(named: service).first as? Object<Service>).map(streamCards(to:)) ?? []
     }
     var copy: World = world
     let sender: String = subject.namespace ?? Place.outsideName

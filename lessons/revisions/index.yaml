@@ -175,7 +175,7 @@ revisions:
   - {subject: lesson-manifests, number: 10, releases: [], contents: ["758220312e5de28a3064c8661a7bf142"]}
   - {subject: lesson-services, number: 12, releases: [], contents: ["d8c1e176c27f77728decf139a179ef3a"]}
   - {subject: lesson-ingress, number: 12, releases: [], contents: ["bc39a5993c9932e57cfcd0f50684f6ae","be5bff5d3f65d303cae0c474cff1cd77"]}
-  - {subject: lesson-docker-in-practice, number: 3, releases: [], contents: ["58607c03c10a6b006e18d1079d961a9a","802cc28f5a98a46cf5c7b7b5267b2d60","ff9b82f12fc938b361ec60a5a592fce6"]}
+  - {subject: lesson-docker-in-practice, number: 3, releases: [], contents: ["58607c03c10a6b006e18d1079d961a9a","802cc28f5a98a46cf5c7b7b5267b2d60","ff9b82f12fc938b361ec60a5a592fce6","1067b8ecb27c85d6e99798718718ebb2"]}
   - {subject: lesson-jobs-and-quotas, number: 6, releases: [], contents: ["dcce0c673ed384e6333fa9b4a7e77621"]}
   - {subject: lesson-flannel, number: 15, releases: [], contents: ["6225c71a1468168443bbf490755e5197","ae52682a09f31e741b280ba10065dc95"]}
   - {subject: lesson-load-balancers, number: 10, releases: [], contents: ["96dc368e0b679256b7dc79ae2109f5a3"]}

@@ -14,10 +14,12 @@ pod-delete-create:
     kubectl create -f p.yaml
     kubectl get pods
 
+# The patch names creationTimestamp only if the two pods were created in different seconds.
 pod-delete-apply:
   steps: |
     kubectl run web --image=nginx
     kubectl get pod web -o yaml > p.yaml
+    sleep 2
     kubectl delete -f p.yaml
     kubectl apply -f p.yaml
     kubectl apply -f p.yaml

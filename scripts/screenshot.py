@@ -16,8 +16,8 @@ from playwright.sync_api import Page, sync_playwright
 ROOT = Path(__file__).resolve().parents[1]
 LESSON = "docker-and-kubernetes"
 TRANSCRIPT = ROOT / f"transcripts/{LESSON}.en.cast"
-# The night on Kubernetes: a container crashes, and a node drops off the network.
-STEPS = ["same-crash", "same-plug"]
+# The night on Kubernetes: a node drops off the network.
+STEPS = ["same-plug"]
 MAXIMUM_BYTES = 600_000
 # Fewer shades around the letters make a much smaller file.
 COLORS = 80

@@ -143,7 +143,7 @@ def test_text_stays_text_and_lines_up(page, kubestep, tmp_path):
     load(page, "viewer/pool")
     assert page.evaluate("Object.keys(readPooled(['__proto__', 'x', [1, 0, 1]], 2))") == ["__proto__"]
 
-    bars = page.locator(".turn.current > pre:last-child").evaluate("""(pre) => [...pre.children]
+    bars = page.locator(".turn.current > pre:last-child").evaluate("""(pre) => [...pre.querySelectorAll(".output > *")]
       .flatMap((line) => [...line.childNodes])
       .filter((node) => node instanceof Text)
       .flatMap((node) => [...node.data.matchAll(/\\|/g)].map(({index}) => {

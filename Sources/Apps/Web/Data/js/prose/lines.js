@@ -4,13 +4,23 @@ import { alignedText } from "./prose.js";
 /** A line of no more than this many characters fits every screen. */
 const SHORT_LINE = 36;
 
+/** Makes an output a tab stop while it has to scroll. */
+const OUTPUT_OBSERVER = new ResizeObserver((entries) => {
+  for (const { target } of entries) {
+    if (target.scrollWidth > target.clientWidth) target.setAttribute("tabindex", "0");
+    else target.removeAttribute("tabindex");
+  }
+});
+
 /**
  * A command's output as one block, which keeps its lines and scrolls sideways.
  * @param {[className: string, text: string][]} runs
  * @param {Set<string>} wide
  */
 export function scrollingLines(runs, wide) {
-  return el("span", { class: "output" }, runs.map(([name, run]) => el("span", { class: name }, alignedText(run, wide))));
+  const output = el("span", { class: "output" }, runs.map(([name, run]) => el("span", { class: name }, alignedText(run, wide))));
+  OUTPUT_OBSERVER.observe(output);
+  return output;
 }
 
 /**

@@ -71,7 +71,7 @@ export class TutorPrompt {
   }
 
   translate() {
-    const names = [tr("Previous command", "上一条命令"), tr("Complete", "补全"), tr("Interrupt", "中断"), tr("Run", "执行")];
+    const names = [tr("Previous command", "上一条命令"), tr("Tab: complete", "Tab：补全"), tr("^C: interrupt", "^C：中断"), tr("Run", "执行")];
     this.keys.forEach((key, index) => nameControl(key, names[index]));
   }
 

@@ -13,9 +13,9 @@ package struct ReaderScript {
   private let title: String
 
   /// - Parameter opening: a lesson that has had no input.
-  package init(_ opening: Walkthrough) {
-    var lesson: Walkthrough = opening
-    title = lesson.lesson.text(in: lesson.language).title
+  package init(_ opening: some LessonSession) {
+    var lesson: any LessonSession = opening
+    title = lesson.lessonPosition?.lesson.text(in: lesson.language).title ?? ""
     var spans: [Span] = lesson.takeSpans()
     var line: String = ""
     // The result card is left out, because a reader earns no points.
@@ -28,30 +28,30 @@ package struct ReaderScript {
   }
 
   private mutating func add(
-    _ spans: [Span], of lesson: Walkthrough, after line: String, canSkip: Bool
+    _ spans: [Span], of lesson: any LessonSession, after line: String, canSkip: Bool
   ) {
     let frame = ViewFrame(lesson, input: line, previous: lastFrame)
     pictures.add(frame)
     lastFrame = frame
+    let guesses: [Value] = lesson.likelyAnswers.map { Self.reply(to: $0, in: lesson) }
     let awaited: String =
-      if lesson.isAsking {
+      if !guesses.isEmpty {
         "guess"
       } else if canSkip {
-        lesson.step.kind == .task ? "solution" : "result"
+        lesson.lessonPosition?.step.kind == .task ? "solution" : "result"
       } else {
         "continue"
       }
     screens.append([
       "blocks": SessionLog.blocks(of: spans), "awaits": .string(awaited),
-      "hasChoices": .bool(lesson.controls.choices?.form == .choice),
-      "guesses": .array(lesson.likelyAnswers.map { Self.reply(to: $0, in: lesson) }),
+      "hasChoices": .bool(lesson.controls.choices?.form == .choice), "guesses": .array(guesses),
     ])
   }
 
-  private static func reply(to answer: String, in asking: Walkthrough) -> Value {
-    var copy: Walkthrough = asking
+  private static func reply(to answer: String, in asking: any LessonSession) -> Value {
+    var copy: any LessonSession = asking
     let spans: [Span] = copy.run("answer " + answer, readFile: Console.noDisk)
-    let staysOpen: Bool = copy.isAsking && copy.openQuestion == asking.openQuestion
+    let staysOpen: Bool = copy.openQuestion != nil && copy.openQuestion == asking.openQuestion
     return [
       "answer": .string(answer), "blocks": SessionLog.blocks(of: spans),
       "staysOpen": .bool(staysOpen),

@@ -1,6 +1,7 @@
 import Machines
 import Resources
 import Servers
+import Simulation
 import Wire
 
 /// A client's request, and what the server and the network did with it. `why` explains a failed
@@ -89,7 +90,7 @@ struct RecentRequests: Sendable {
   /// All recent requests, for pictures, in the same two lists.
   var tallies: [[RequestTally]] = [[], []]
   fileprivate var endedForwards: [PortForward] = []
-  fileprivate var routeQuery: RouteQuery?
+  @Shared fileprivate var routeQuery: RouteQuery? = nil
 
   mutating func keep(_ request: SentRequest, isTyped: Bool) {
     let list: Int = isTyped ? 1 : 0

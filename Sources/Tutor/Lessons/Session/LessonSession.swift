@@ -38,6 +38,8 @@ package protocol LessonSession: Session {
   var isPredictingAtPause: Bool { get }
   /// The question to ask first if the line skips a task that can still earn points.
   func warning(beforeSkip line: String) -> Text?
+  /// The options of the open question or, without options, its right and its common wrong answers.
+  var likelyAnswers: [String] { get }
   /// The wording of the open question, without its choices.
   var openQuestion: String? { get }
   /// True if the course content anticipates the line, which led from `earlier` to this state. Copy

@@ -75,7 +75,6 @@ extension Walkthrough {
     return reader
   }
 
-  /// The options of the open question or, without options, its right and its common wrong answers.
   package var likelyAnswers: [String] {
     guard isAsking else { return [] }
     if let options = controls.choices, options.form == .choice { return options.letters }

@@ -41,8 +41,8 @@ def test_every_subcommand_has_a_job():
     sources = [ROOT / "Sources/Apps/CLI", ROOT / "Sources/Development/DevTools"]
     text = "".join(path.read_text() for folder in sources for path in folder.rglob("*.swift"))
     names = set(re.findall(r'commandName: "([\w-]+)"', text)) - {"kubestep", "kubestep-dev", "lesson"}
-    # The browser tests run `preview`.
-    assert names == {*JOBS, "gradebook", "web", "preview"}
+    # The browser tests run `preview` and `site`.
+    assert names == {*JOBS, "gradebook", "web", "preview", "site"}
 
 
 @pytest.mark.full

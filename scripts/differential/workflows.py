@@ -132,12 +132,13 @@ VARYING = [
     (r"(?m)^([EWI])\d{4} [\d:.]+ +\d+ \w+\.go:\d+\]", r"\1<log>]"),
     (r"(?i)(resource ?Version\W+)\d+", r"\1<revision>"),
     (r"(modifiedAt\W+)\d+", r"\1<time>"),
+    # Before node ports and random suffixes, which such a number can look like.
+    (r"(LIVE|MERGED|kubectl-edit)-\d+", r"\1-<number>"),
     (r"\b10\.(9[6-9]|10\d|11[01])\.\d+\.\d+", "<address>"),
     (r"\b3[0-2]\d{3}\b", "<node-port>"),
     (rf"(?<=[-= \"]){RANDOM}{{8,10}}\b|(?<=-){RANDOM}{{5}}\b", "<random>"),
     (r"(?<=, was )\d+", "<revision>"),
     (r"0xc0[0-9a-f]{8}", "<pointer>"),
-    (r"(LIVE|MERGED|kubectl-edit)-\d+", r"\1-<number>"),
 ]
 AGE = r"(?m)(?<=  )\d+(s|m(\d+s)?)( \(x\d+ over \w+\))?(?=  |$)"
 

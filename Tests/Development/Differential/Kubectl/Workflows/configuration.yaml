@@ -1,3 +1,4 @@
+# kubectl describes the keys of a ConfigMap or Secret in a map's random order, so steps with several keys sort them.
 config-map-sources:
   files:
     app.properties: |
@@ -7,7 +8,8 @@ config-map-sources:
   steps: |
     kubectl create cm a --from-literal=k=v --from-file=app.properties --from-file=other=app.properties -o yaml
     kubectl create cm b --from-env-file=app.properties -o yaml
-    kubectl describe cm a
+    kubectl describe cm a | sort
+    kubectl create cm one --from-file=app.properties; kubectl describe cm one
     kubectl create cm c --from-file=absent
     kubectl create cm c --from-env-file=absent
     kubectl create cm c --from-literal=k
@@ -27,7 +29,8 @@ secrets:
   steps: |
     kubectl create secret generic login --from-literal=user=ann --from-literal='pass=a$b'
     kubectl get secret login -o jsonpath='{.data.pass}' | base64 -d
-    kubectl describe secret login
+    kubectl describe secret login | sort
+    kubectl create secret generic one --from-literal=user=ann; kubectl describe secret one
     kubectl patch secret login -p '{"stringData":{"user":"bob"}}'
     kubectl patch secret login -p '{"data":{"user":"not base64"}}'
     kubectl get secret login -o go-template='{{.data.user | base64decode}}'
@@ -47,6 +50,7 @@ secret-types:
 volume-binding:
   steps: |
     kubectl apply -f pv.yaml -f pvc.yaml
+    kubectl wait pvc/files --for=jsonpath={.status.phase}=Bound
     kubectl get pv,pvc
     kubectl describe pv disk
     kubectl describe pvc files

@@ -42,6 +42,7 @@ volume-reserved-for-a-bound-claim:
 protection-is-restored:
   steps: |
     kubectl apply -f pv.yaml -f pvc.yaml
+    kubectl wait pvc/files --for=jsonpath={.status.phase}=Bound
     kubectl patch -f pv.yaml -f pvc.yaml --type=merge -p 'metadata: {finalizers: null}'
     kubectl get pv,pvc -o jsonpath={.items[*].metadata.finalizers}
 

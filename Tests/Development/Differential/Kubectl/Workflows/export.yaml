@@ -176,6 +176,7 @@ diff-export:
 volume-recreate:
   steps: |
     kubectl apply -f pv.yaml -f pvc.yaml
+    kubectl wait pvc/files --for=jsonpath={.status.phase}=Bound
     kubectl get pv disk -o yaml > v.yaml; kubectl get pvc files -o yaml > c.yaml
     kubectl delete pvc files; kubectl delete pv disk
     kubectl create -f v.yaml

@@ -73,14 +73,17 @@ set-env:
     echo B=2 | kubectl set env deploy/shop -e -
     kubectl set env deploy/shop B- --list
 
+# kubectl takes a ConfigMap's keys in a map's random order, so the steps after that sort them.
 set-env-from:
   steps: |
     kubectl apply -f deploy.yaml -f cm.yaml
     kubectl create secret generic login --from-literal=db-user=ann
-    kubectl set env deploy/shop --from=cm/look --prefix=UI_
     kubectl set env deploy/shop --from=secret/login --keys=db-user
+    kubectl set env deploy/shop --from=cm/look --keys=size
     kubectl set env deploy/shop --list
     kubectl set env deploy/shop --list --resolve
+    kubectl set env deploy/shop --from=cm/look --prefix=UI_ 2>&1 | sort
+    kubectl set env deploy/shop --list --resolve | sort
     kubectl set env deploy/shop --from=cm/none
     kubectl set env deploy/shop --list -o yaml
 

@@ -39,7 +39,7 @@ struct PageChangeScenes {
     let needsReplay: Bool =
       hasPacket || frame.sendsRequest
       || lastScenes.map { present.keepsMachines(of: $0, through: changes.new) } != true
-    let size: Int = max(1, present.thingCount / 50)
+    let size: Int = max(1, present.cardCount / 50)
     var previous: Snapshot?
     var scenes: Int? = nil
     var count: Int = 0

@@ -119,7 +119,7 @@ struct PagePictures {
     let origin: Snapshot? = frame.previousSnapshotOfWorld
     let ids: [String] = tracker.advance(
       to: snapshot, from: origin, scenes: scenes, changes: changes)
-    let cost: Int = ids.count * max(1, scenes.thingCount / 50)
+    let cost: Int = ids.count * max(1, scenes.cardCount / 50)
     guard detailCount + cost <= Self.detailLimit else { return }
     detailCount += cost
     detailedFrames += 1

@@ -20,12 +20,12 @@ package struct DetailsTracker {
   /// The state that a thing's details depend on. The details are outdated when it changes.
   private struct Version: Equatable {
     /// The thing as each scene shows it.
-    var things: [Panorama.Thing] = []
+    var cards: [Card] = []
     var record: (any Record)?
     var state: [AnyHashable] = []
 
     static func == (left: Version, right: Version) -> Bool {
-      left.record === right.record && left.things == right.things && left.state == right.state
+      left.record === right.record && left.cards == right.cards && left.state == right.state
     }
   }
 
@@ -47,7 +47,7 @@ package struct DetailsTracker {
   {
     if versions[id] != nil { return snapshot.details(of: id, since: earlier, &cache) }
     // The thing has left the picture. It may still exist, as the nodes do in Docker's scene.
-    let isObject: Bool = !snapshot.isMachinery(kind: Panorama.parts(of: id).kind)
+    let isObject: Bool = !snapshot.isMachinery(kind: Card.kindAndKey(ofID: id).kind)
     if isObject, cache.record(of: id, in: snapshot) == nil { return nil }
     var details: ThingDetails? = snapshot.details(of: id, since: earlier, &cache)
     details?.isManifest = false
@@ -102,7 +102,7 @@ package struct DetailsTracker {
     versions = [:]
     var investigation = Investigation(snapshot)
     defer { cache.investigation = investigation }
-    for var thing in scenes.cluster.things + scenes.objects.things {
+    for thing in scenes.cluster.cards + scenes.objects.cards {
       if versions[thing.id] == nil {
         ids.append(thing.id)
         let record: (any Record)? = cache.record(of: thing.id, in: snapshot)
@@ -110,43 +110,38 @@ package struct DetailsTracker {
           of: thing, scenes.machines.components[thing.id], in: snapshot)
         // A thing's problems can depend on any other state, so compare the `why` answers
         // themselves.
-        if let subject = record.map(Reason.Subject.init) ?? Self.subject(of: thing, investigation) {
+        if let subject = record.map(Reason.Subject.init)
+          ?? Self.subject(of: thing, investigation, snapshot)
+        {
           state += [investigation.answers(about: subject), snapshot.hidesCauses]
         }
         versions[thing.id] = Version(record: record, state: state)
       }
-      // A node's details do not count its pods.
-      thing.pods = nil
-      versions[thing.id]?.things.append(thing)
+      versions[thing.id]?.cards.append(thing)
     }
   }
 
-  private static func subject(of thing: Panorama.Thing, _ investigation: Investigation)
+  private static func subject(of thing: Card, _ investigation: Investigation, _ snapshot: Snapshot)
     -> Reason.Subject?
   {
-    guard thing.kind == "Container" else { return nil }
-    return investigation.dockerSubject(
-      named: Panorama.parts(of: thing.id).key.name, prefix: "container")
+    snapshot.container(withCardID: thing.id).flatMap {
+      investigation.dockerSubject(named: $0.id, prefix: "container")
+    }
   }
 
   /// Returns the state that a thing's details depend on, besides its record and its scene entries.
   private mutating func state(
-    of thing: Panorama.Thing, _ component: Component?, in snapshot: Snapshot
+    of thing: Card, _ component: Component?, in snapshot: Snapshot
   )
     -> [AnyHashable]
   {
     if let component { return state(of: component, in: snapshot) }
-    switch thing.kind {
-    case "Container":
-      let id = String(thing.id.dropFirst("Container ".count))
-      for engine in snapshot.world.dockers {
-        if let index = engine.container(id) { return [engine.containers[index]] }
-      }
-      return []
+    switch thing.idKind {
+    case "Container": return snapshot.container(withCardID: thing.id).map { [$0] } ?? []
     case "Host" where snapshot.world.isLaboratory, "Pod" where snapshot.world.isLaboratory:
       guard let fabric = snapshot.world.network?.fabric else { return [] }
       let spaces = fabric.spaces.filter { $0.name == thing.name }
-      return [Panorama(of: spaces, in: fabric, containers: [:])]
+      return [Overview(of: spaces, in: fabric, containers: [:])]
     default:
       // An unhealthy object can be blocked by anything in the cluster, so any write outdates it.
       return thing.health == .ok ? [] : [snapshot.world.api.store.revision]
@@ -177,14 +172,14 @@ package struct DetailsTracker {
   }
 
   private static func links(in scenes: Scenes) -> [(source: String, dependent: String)] {
-    let docker = scenes.cluster.things.filter { ["Container", "Network"].contains($0.kind) }
-    let children = (scenes.objects.things + docker).compactMap { thing in
-      thing.parent.map { (thing.id, $0) }
+    let docker = scenes.cluster.cards.filter { ["Container", "Network"].contains($0.idKind) }
+    let children = (scenes.objects.cards + docker).compactMap { thing in
+      thing.enclosingID.map { (thing.id, $0) }
     }
-    let ties = scenes.objects.ties + scenes.cluster.ties
+    let links = scenes.objects.links + scenes.cluster.links
     // A pod lists its network policies, and a Docker network its containers.
-    let mutual = ties.filter { $0.kind == .cable || $0.from.hasPrefix("NetworkPolicy ") }
-    return children + ties.filter { $0.kind != .cable }.map { ($0.to, $0.from) }
+    let mutual = links.filter { $0.kind == .joins || $0.from.hasPrefix("NetworkPolicy ") }
+    return children + links.filter { $0.kind != .joins }.map { ($0.to, $0.from) }
       + mutual.map { ($0.from, $0.to) }
   }
 }

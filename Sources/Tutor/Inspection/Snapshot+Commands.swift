@@ -41,7 +41,7 @@ extension Snapshot {
 
   /// Handles an ID of the form `KIND NAMESPACE/NAME`, or `Pod NAMESPACE/NAME/CONTAINER`.
   private func objectCandidates(_ id: String) -> Candidates? {
-    let (title, key): (String, ObjectKey) = Panorama.parts(of: id)
+    let (title, key): (String, ObjectKey) = Card.kindAndKey(ofID: id)
     let names: [String] = key.name.split(separator: "/").map(String.init)
     guard let name = names.first else { return nil }
     if world.isLaboratory { return title == "Pod" ? Candidates(name: name) : nil }

@@ -28,7 +28,7 @@ package struct ThingDetails: Sendable {
 package struct DetailsCache {
   /// The things of a cluster scene that are not API objects, such as hosts, components and Docker
   /// containers, by ID.
-  fileprivate typealias Machinery = [String: (thing: Panorama.Thing, component: Component?)]
+  fileprivate typealias Machinery = [String: (thing: Card, component: Component?)]
 
   /// Keyed by the `isAboutDocker` value with which the scene was built. The key nil holds the scene
   /// that the current frame shows.
@@ -86,7 +86,7 @@ package struct DetailsCache {
 
   /// Returns the stored object with an ID; nil for things that are not API objects.
   mutating func record(of id: String, in snapshot: Snapshot) -> (any Record)? {
-    let (name, key) = Panorama.parts(of: id)
+    let (name, key) = Card.kindAndKey(ofID: id)
     guard !snapshot.isMachinery(kind: name), let kind = kind(name, in: snapshot) else { return nil }
     return snapshot.world.api.store.get(kind, key)
   }
@@ -101,11 +101,11 @@ package struct DetailsCache {
 
 extension ClusterScene {
   fileprivate var machinery: DetailsCache.Machinery {
-    Dictionary(panorama.things.map { ($0.id, ($0, components[$0.id])) }) { first, _ in first }
+    Dictionary(overview.cards.map { ($0.id, ($0, components[$0.id])) }) { first, _ in first }
   }
 }
 
-// Computes the details panel of the web view. A thing is one box in a scene (a `Panorama`), with an
+// Computes the details panel of the web view. A thing is one card of a scene, with an
 // ID such as `Pod default/web`. Machinery is the things that are not API objects. In a laboratory,
 // a networking world without a cluster, every thing is machinery.
 extension Snapshot {
@@ -113,7 +113,7 @@ extension Snapshot {
   package func details(of id: String, since earlier: Snapshot?, _ cache: inout DetailsCache)
     -> ThingDetails?
   {
-    let (kind, key) = Panorama.parts(of: id)
+    let (kind, key) = Card.kindAndKey(ofID: id)
     if isMachinery(kind: kind) { return machineDetails(of: id, since: earlier, &cache) }
     guard let index = cache.kind(kind, in: self) else { return nil }
     let new = world.api.store.get(index, key)
@@ -127,8 +127,8 @@ extension Snapshot {
     if new == nil, old == nil {
       // A node may run before it registers, and an object may be referred to without existing.
       if !details.yaml.isEmpty { return details }
-      let objects = Panorama(objectsOf: world.api, PodCensus(world.api), language)
-      guard objects.things.contains(where: { $0.id == id }) else { return nil }
+      let objects: Overview = Illustrator(self, Focus()).objectScene(PodCensus(world.api))
+      guard objects.cards.contains(where: { $0.id == id }) else { return nil }
     }
     if let new, cache.manifests[id]?.record !== new {
       var tree: Value = new.tree
@@ -169,15 +169,22 @@ extension Snapshot {
 
   // MARK: Machines, components and containers
 
+  func container(withCardID id: String) -> DockerContainer? {
+    guard id.hasPrefix("Container ") else { return nil }
+    let engine: DockerEngine? = world.dockers.first { id.hasSuffix("@" + $0.host) }
+    return engine.flatMap { engine in engine.containers.first { $0.cardID(on: engine.host) == id } }
+  }
+
   private func machinery(_ id: String, _ cache: inout [Bool?: DetailsCache.Machinery]) -> (
-    thing: Panorama.Thing, component: Component?
+    thing: Card, component: Component?
   )? {
     if let shown = cache[nil]?[id] { return shown }
     let isWorkstation =
       id.hasSuffix(" " + Place.workstationName)
       || id.hasSuffix("@" + Place.workstationName)
     if cache[isWorkstation] == nil {
-      cache[isWorkstation] = ClusterScene(world, language, isAboutDocker: isWorkstation).machinery
+      cache[isWorkstation] =
+        ClusterScene(Illustrator(self, Focus()), isAboutDocker: isWorkstation).machinery
     }
     return cache[isWorkstation]?[id]
   }
@@ -189,19 +196,18 @@ extension Snapshot {
     var details = ThingDetails()
     if var earlier {
       earlier.language = language
-      let old: Panorama.Thing? = earlier.machinery(id, &cache.earlierMachinery)?.thing
+      let old: Card? = earlier.machinery(id, &cache.earlierMachinery)?.thing
       details.changes = changes(from: old, to: thing)
     }
     let host = String(id.split(separator: "@").last ?? "")
-    switch thing.kind {
+    switch thing.idKind {
     case "Component":
       details.yaml = inspection(
         of: component, named: String(id.dropFirst("Component ".count)), &cache.causes)
       details.why = component.map { explanation(of: $0, &cache.causes) } ?? ""
     case "Container":
-      let name = String(id.dropFirst("Container ".count))
-      let engine = world.dockers.first { $0.container(name) != nil }
-      details.yaml = output(of: "docker inspect " + name, on: engine?.host ?? "")
+      let name: String = container(withCardID: id)?.id ?? ""
+      details.yaml = output(of: "docker inspect " + name, on: host)
       details.why = cache.why(["container/" + name], in: self).out
     case "Network":
       let engine = world.dockers.first { $0.host == host }
@@ -228,17 +234,17 @@ extension Snapshot {
       let line = world.isLaboratory ? "on \(thing.name) ip addr" : "docker ps -a"
       details.yaml = output(of: line, on: world.isLaboratory ? Place.workstationName : thing.name)
     }
-    if thing.health == .down, ["Node", "Host"].contains(thing.kind) {
+    if thing.health == .down, ["Node", "Host"].contains(thing.idKind) {
       details.why = machineFaultLine(of: thing.name)
     }
     if details.yaml.isEmpty { details.yaml = thing.name + "  " + thing.state + "\n" }
     return details
   }
 
-  private func changes(from old: Panorama.Thing?, to new: Panorama.Thing) -> String {
+  private func changes(from old: Card?, to new: Card) -> String {
     guard let old else { return Text("new\n", "新增\n")[language] }
     let normal = Text("running", "运行中")[language]
-    return [(old.state, new.state), (old.labels, new.labels), (old.name, new.name)]
+    return [(old.state, new.state), (old.factsText, new.factsText), (old.name, new.name)]
       .filter { $0 != $1 }
       .map { "\($0.isEmpty ? normal : $0) -> \($1.isEmpty ? normal : $1)\n" }.joined()
   }

@@ -4,11 +4,11 @@
 // - Pictures, in `Cards`. A picture consists of cards, each of which shows one thing, such as a pod
 //   or a node. `Illustrator` builds the `Card` values from the world. `CardText` draws them as rows
 //   for the terminal, and `CardGraph` merges them into a graph for the web page. Start with `Card`.
-// - Overviews, in `Map`. `Panorama` describes the overviews that the `map` command shows. A scene
-//   is such an overview in the web view: the cluster's machines, its objects or its network.
+// - Overviews, in `Map`. An `Overview` is a large selection of cards with few facts. The `map`
+//   command prints one, and the web view's Cluster, Objects and Packet scenes each draw one.
 // - Single-purpose pages, in this folder: the current hop of a trace, the stop of `forward` or
 //   `rewind`, the control plane and an autoscaler's history.
 //
-// Cards and overviews identify a thing by the same ID, such as `Pod default/web-1` or
+// A thing has the same card ID everywhere, such as `Pod default/web-1` or
 // `Component kubelet@node-1`. Colors are stored beside the plain text in a `TintedText`, so they
 // never reach pipes, checks or transcripts.

@@ -75,21 +75,25 @@ struct NetworkExcerpt {
   ///
   /// - Parameter hidesCauses: true to leave out the routes, and which devices are down.
   func tree(in world: World, hidesCauses: Bool) -> Value {
-    var panorama = Panorama(
+    var network = Overview(
       of: spaces, in: fabric, containers: world.dockerContainers, isClosed: true)
-    for (index, thing) in panorama.things.enumerated() {
-      let parts = thing.name.split(separator: "/").map(String.init)
+    for (index, card) in network.cards.enumerated() {
+      let parts = card.name.split(separator: "/").map(String.init)
       let store = world.api.store
       let labels =
-        if thing.parent == nil {
-          store.get(Node.self, ObjectKey("", thing.name))?.metadata.labels
-        } else if thing.kind == "Pod", parts.count == 2 {
+        if card.enclosingID == nil {
+          store.get(Node.self, ObjectKey("", card.name))?.metadata.labels
+        } else if card.kind == "Pod", parts.count == 2 {
           store.get(Pod.self, ObjectKey(parts[0], parts[1]))?.metadata.labels
         } else { StringMap?.none }
-      if let labels { panorama.things[index].carried = labels }
-      if hidesCauses { panorama.things[index].interface?.isDown = false }
+      if let labels { network.cards[index].listing = Card.Listing(labels: labels) }
+      // The page reads a device's state from its values.
+      network.cards[index].state = ""
+      if hidesCauses { network.cards[index].listing?.interface?.isDown = false }
     }
-    var tree = panorama.tree
+    var tree: Value = [
+      "things": .array(network.cards.map(\.listedTree)), "links": .array(network.links.map(\.tree)),
+    ]
     tree["switches"] = .array(
       spaces.filter { $0.isSwitch && isMachine($0) }
         .map { .string($0.name) })

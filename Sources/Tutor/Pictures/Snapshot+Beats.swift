@@ -52,7 +52,7 @@ extension Snapshot {
     if case .container(let name, let host) = change.subject {
       let all: [DockerContainer] = world.dockers.filter { $0.host == host }.flatMap(\.containers)
       guard let container = all.first(where: { $0.name == name }) else { return nil }
-      let state: String = Panorama.Thing(container).state
+      let state: String = container.stateText
       return Text("Container \(name) is now \(state).", "容器 \(name) 现在的状态是 \(state)。")
     }
     guard case .object(let kind, let key) = change.subject,
@@ -81,7 +81,7 @@ extension Snapshot {
         "\(title) 有 \(count) 个就绪的 Pod。")
     }
     guard !progress.isEmpty else { return nil }
-    if Panorama.rolloutHealth(of: record) != nil {
+    if record.rolloutHealth != nil {
       return Text(
         "\(title) has \(progress) pods ready, and has not finished its rollout.",
         "\(title) 有 \(progress) 个 Pod 就绪，发布尚未完成。")
@@ -97,7 +97,7 @@ extension Snapshot {
   /// The number of a Service's ready endpoints; nil if it does not exist here.
   private func readyCount(of service: any Record) -> Int? {
     guard world.api.store.get(Service.self, service.key) != nil else { return nil }
-    return Panorama.readyEndpoints(in: world.api, service.namespace)[sceneID(of: service)]?.count
+    return world.api.readyEndpoints(in: service.namespace)[sceneID(of: service)]?.count
       ?? 0
   }
 

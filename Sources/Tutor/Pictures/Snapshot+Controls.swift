@@ -30,14 +30,14 @@ extension Snapshot {
   /// - Parameter pictured: the IDs of the Focus scene's cards, which get controls first.
   package func controls(pictured: [String], _ scenes: Scenes) -> Value {
     var byID: [String: [CardControl]] = [:]
-    let listed: [String] = scenes.objects.things.filter { !$0.isSystem }.map(\.id)
+    let listed: [String] = scenes.objects.cards.filter { !$0.isSystem }.map(\.id)
     let records: [any Record] = (pictured + listed).prefix(Self.controlledObjectLimit)
       .compactMap(controlledRecord)
     let namespace: String = records.isEmpty ? "" : currentNamespace
     for record in records { byID[sceneID(of: record)] = controls(of: record, from: namespace) }
-    for thing in scenes.machines.panorama.things {
-      guard let control = control(of: thing, scenes.machines.components[thing.id]) else { continue }
-      byID[thing.id, default: []].insert(control, at: 0)
+    for card in scenes.machines.overview.cards {
+      guard let control = control(of: card, scenes.machines.components[card.id]) else { continue }
+      byID[card.id, default: []].insert(control, at: 0)
     }
     let ids: [String] = Array(byID.keys).sortedByBytes()
     return .object(Fields(ids.map { ($0, .array((byID[$0] ?? []).map(\.tree))) }))
@@ -75,7 +75,7 @@ extension Snapshot {
   }
 
   private func controlledRecord(withID id: String) -> (any Record)? {
-    let (title, key): (String, ObjectKey) = Panorama.parts(of: id)
+    let (title, key): (String, ObjectKey) = Card.kindAndKey(ofID: id)
     switch title {
     case "Pod": return world.api.store.get(Pod.self, key)
     case "Deployment": return world.api.store.get(Deployment.self, key)
@@ -109,18 +109,18 @@ extension Snapshot {
   }
 
   /// The control of a machine or a component of the cluster scene.
-  private func control(of thing: Panorama.Thing, _ component: Component?) -> CardControl? {
-    switch thing.kind {
+  private func control(of card: Card, _ component: Component?) -> CardControl? {
+    switch card.idKind {
     case "Node", "Host":
-      guard thing.name != Place.workstationName else { return nil }
-      let action: CardControl.Action = world.isUnplugged(thing.name) ? .plug : .unplug
-      return CardControl(action: action, line: action.rawValue + " " + thing.name)
+      guard card.name != Place.workstationName else { return nil }
+      let action: CardControl.Action = world.isUnplugged(card.name) ? .plug : .unplug
+      return CardControl(action: action, line: action.rawValue + " " + card.name)
     case "Component":
       // A provider's control plane is out of the learner's reach.
-      if world.isManaged, thing.parent == ClusterScene.controlPlaneID { return nil }
+      if world.isManaged, card.enclosingID == ClusterScene.controlPlaneID { return nil }
       let state: ComponentStatus.Condition? = component.map(ClusterStatus(world).condition)
       let action: CardControl.Action = [nil, .down, .hung].contains(state) ? .start : .stop
-      let name: Substring = thing.id.dropFirst("Component ".count)
+      let name: Substring = card.id.dropFirst("Component ".count)
       return CardControl(action: action, line: action.rawValue + " " + name)
     default: return nil
     }

@@ -195,7 +195,7 @@ def test_a_few_changed_pods_are_never_grouped(page, name, nodes):
     old = [pod(f"web-{index}") for index in range(60)]
     assert "Pod web-7" not in show(page, frame(0, old, nodes))
     new = [pod(f"new-{index}", None if index % 2 else 0) for index in range(3)]
-    relabeled = [{**it, "carried": {"app": "web", "a": "b"}} if it["name"] == "web-7" else it for it in old]
+    relabeled = [{**it, "labels": {"app": "web", "a": "b"}} if it["name"] == "web-7" else it for it in old]
     positions = show(page, frame(1, relabeled + new, nodes))
     assert {"Pod web-7", *(it["id"] for it in new)} <= set(positions)
     assert "Pod web-8" not in positions

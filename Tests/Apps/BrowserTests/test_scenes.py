@@ -14,7 +14,7 @@ START = """(name) => {
   const context = {
     select: (id) => (state.selected = id),
     selected: () => state.selected,
-    matches: (thing) => state.app && (thing.carried || {}).app === state.app,
+    matches: (thing) => state.app && (thing.labels || {}).app === state.app,
   };
   window.scene = new GraphScene(container, context, name.toLowerCase());
   window.present = (frame) => scene.update(frame, [scene.frame, scene.previous].find((it) => it?.n === frame.n - 1));
@@ -26,34 +26,34 @@ POSITIONS = """() => Object.fromEntries([...document.querySelectorAll("[data-id]
 
 
 def thing(kind, name, **fields):
-    return {"id": f"{kind} {name}", "kind": kind, "name": name, "health": "ok", **fields}
+    return {"id": f"{kind} {name}", "kind": kind, "icon": kind, "name": name, "health": "ok", **fields}
 
 
 def pod(name, node=0, app="web", **fields):
     place = None if node is None else f"node-{node}"
-    defaults = {"namespace": "default", "state": "Running", "place": place, "owner": app, "carried": {"app": app}}
-    return thing("Pod", name, **{**defaults, "labels": f"app={app}", **fields})
+    defaults = {"namespace": "default", "state": "Running", "node": place, "group": app, "labels": {"app": app}}
+    return thing("Pod", name, **{**defaults, **fields})
 
 
 def frame(n, pods, nodes=3, down=(), requests=(), apps=("web", "db")):
-    cluster = [thing("Client", "kubectl"), thing("ControlPlane", "main", id="ControlPlane")]
+    cluster = [thing("Client", "kubectl", icon="Terminal"), thing("ControlPlane", "main", id="ControlPlane")]
     cluster += [thing("Component", name, parent="ControlPlane") for name in ["etcd", "kube-apiserver"]]
     for index in range(nodes):
         cluster.append(thing("Node", f"node-{index}", state="Ready"))
         cluster.append(thing("Component", "kubelet", id=f"kubelet {index}", parent=f"Node node-{index}"))
     cluster = [{**it, "health": "down"} if it["id"] in down else it for it in cluster]
-    cluster += [{**it, "parent": it["place"] and f"Node {it['place']}"} for it in pods]
-    objects = [thing("Ingress", "site"), thing("Service", "web", labels="app=web")]
+    cluster += [{**it, "parent": f"Node {it['node']}" if it["node"] else ""} for it in pods]
+    objects = [thing("Ingress", "site"), thing("Service", "web")]
     for app in apps:
         objects += [thing("Deployment", app), thing("ReplicaSet", app, parent=f"Deployment {app}")]
-    objects += [{**it, "parent": f"ReplicaSet {it['owner']}" if it["owner"] in apps else None} for it in pods]
-    ties = [{"kind": "leads", "from": "Ingress site", "to": "Service web"}]
-    ties += [{"kind": "selects", "from": "Service web", "to": it["id"]} for it in pods if it["owner"] == "web"]
+    objects += [{**it, "parent": f"ReplicaSet {it['group']}" if it["group"] in apps else ""} for it in pods]
+    links = [{"kind": "routes", "from": "Ingress site", "to": "Service web"}]
+    links += [{"kind": "selects", "from": "Service web", "to": it["id"]} for it in pods if it["group"] == "web"]
     return {
         "n": n,
         "created": [it["id"] for it in pods],
-        "cluster": {"things": cluster, "ties": []},
-        "objects": {"things": objects, "ties": ties},
+        "cluster": {"cards": cluster, "links": []},
+        "objects": {"cards": objects, "links": links},
         "requests": [{"from": source, "to": "Component kube-apiserver", "label": label} for source, label in requests],
     }
 
@@ -100,7 +100,7 @@ def test_a_picture_does_not_depend_on_the_ones_before(page, name):
 @pytest.mark.parametrize("name", SCENES)
 def test_marks_selection_matches_and_folding(page, name):
     start(page, name)
-    dns = pod("dns", 2, "dns", namespace="kube-system", system=True)
+    dns = pod("dns", 2, "dns", namespace="kube-system", isSystem=True)
     assert "Pod dns" not in show(page, frame(0, [pod("kept"), pod("failing"), pod("gone"), dns]))
     find(page, "Pod kept").focus()
     failing = pod("failing", state="Error", health="down")
@@ -158,11 +158,11 @@ def test_a_new_pod_comes_last_on_its_node(page):
 def test_hostile_names_stay_text_and_empty_scenes_explain(page, name):
     start(page, name)
     text = "<img src=x onerror=alert(1)>" * 20
-    data = frame(0, [pod(text, state=text, labels=text), pod("__proto__")], requests=[("Client kubectl", text)])
+    data = frame(0, [pod(text, state=text, facts=[{"text": text, "isTag": True}]), pod("__proto__")], requests=[("Client kubectl", text)])
     assert_apart(show(page, data))
     assert page.locator("img").count() == 0
     assert page.locator(".graph-scroller").evaluate("(it) => it.scrollWidth <= it.clientWidth")
-    empty = {"things": [], "ties": []}
+    empty = {"cards": [], "links": []}
     assert show(page, {"n": 5, "cluster": empty, "objects": empty, "requests": []}) == {}
     assert "appear here" in page.locator(".graph-empty").inner_text()
 
@@ -184,8 +184,8 @@ def test_docker_hosts_hold_their_networks_and_containers(page):
     things = [thing("Host", name) for name in "abc"]
     things += [thing("Network", name, parent="Host a") for name in ["front", "back"]]
     things.append(thing("Container", "api", parent="Network front", state="running"))
-    ties = [{"kind": "cable", "from": "Container api", "to": "Network back"}]
-    positions = show(page, {"n": 0, "cluster": {"things": things, "ties": ties}, "requests": []})
+    links = [{"kind": "joins", "from": "Container api", "to": "Network back"}]
+    positions = show(page, {"n": 0, "cluster": {"cards": things, "links": links}, "requests": []})
     assert_apart(positions)
     front, back, api = (positions[it] for it in ["Network front", "Network back", "Container api"])
     assert front[0] < api[0] < front[0] + front[2]

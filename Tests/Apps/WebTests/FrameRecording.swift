@@ -50,7 +50,7 @@ struct FrameRecording {
   }
 
   func things(_ scene: String, kind: String? = nil) -> [Value] {
-    (frame.tree[scene]?["things"]?.array ?? []).filter { kind == nil || $0["kind"]?.string == kind }
+    (frame.tree[scene]?["cards"]?.array ?? []).filter { kind == nil || $0["icon"]?.string == kind }
   }
 
   func thing(_ id: String, in scene: String = "cluster") -> Value? {
@@ -67,16 +67,16 @@ struct FrameRecording {
   func expectConsistency(sourceLocation: SourceLocation = #_sourceLocation) {
     let tree = frame.tree
     for scene in ["cluster", "objects"] {
-      let things = tree[scene]?["things"]?.array ?? []
+      let things = tree[scene]?["cards"]?.array ?? []
       let ids = Set(things.compactMap { $0["id"]?.string })
       let requests = scene == "cluster" ? tree["requests"]?.array ?? [] : []
-      let references = (things + (tree[scene]?["ties"]?.array ?? []) + requests).flatMap { item in
+      let references = (things + (tree[scene]?["links"]?.array ?? []) + requests).flatMap { item in
         ["parent", "from", "to", "store"].compactMap { item[$0]?.string }
       }
       #expect(ids.count == things.count, sourceLocation: sourceLocation)
       let running: [Value?] = ["Pod", "Node", "Host", "Component", "Container"]
       #expect(
-        things.allSatisfy { $0["health"] != nil || !running.contains($0["kind"]) },
+        things.allSatisfy { $0["health"] != nil || !running.contains($0["icon"]) },
         sourceLocation: sourceLocation)
       #expect(references.filter { !ids.contains($0) } == [], sourceLocation: sourceLocation)
     }

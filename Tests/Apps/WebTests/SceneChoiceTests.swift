@@ -47,7 +47,7 @@ import Web
   @Test func aDockerLessonLeavesOutTheIdleCluster() throws {
     let run = try FrameRecording(lesson: "02-images-and-containers")
     #expect(run.frame.tree["picture"]?.array?.map { $0["id"] } == ["Host workstation"])
-    #expect(run.things("cluster").map { $0["kind"] } == ["Host", "Component"])
+    #expect(run.things("cluster").map { $0["icon"] } == ["Host", "Component"])
   }
 
   @Test func aWalkShowsItsPauseAndPreviousRestoresIt() throws {

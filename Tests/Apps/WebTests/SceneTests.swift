@@ -14,10 +14,10 @@ private let createWeb: String = "kubectl create deployment web --image=nginx:1.2
     #expect(run.thing("Component kubelet@node-2")?["health"] == "down")
     #expect(run.thing("Component containerd@node-2")?["health"] == "ok")
     #expect(run.thing("Component kube-scheduler@control-plane")?["state"] == "hangs")
-    #expect(run.thing("Node node-1")?["state"]?.string?.hasSuffix("unplugged") == true)
-    let pods = run.things("cluster", kind: "Pod").filter { $0["system"] == nil }
+    #expect(run.thing("Node node-1")?["facts"] == [["text": "cut off", "tone": "mismatch"]])
+    let pods = run.things("cluster", kind: "Pod").filter { $0["isSystem"] == nil }
     #expect(pods.map { $0["parent"] } == [nil, nil])
-    #expect(pods.map { $0["owner"] } == ["Deployment default/web", "Deployment default/web"])
+    #expect(pods.map { $0["group"] } == ["web", "web"])
     #expect(run.detail("why", of: "Component kubelet@node-2").contains("$ stop kubelet@node-2"))
     run.expectConsistency()
   }
@@ -59,33 +59,51 @@ private let createWeb: String = "kubectl create deployment web --image=nginx:1.2
       "kubectl create deployment web --image=nginx:1.27 --replicas=2001")
     let objects = run.frame.tree["objects"]
     #expect(objects?["omitted"]?["Pod"] == .int(2001))
-    #expect(objects?["things"]?.array?.map { $0["pods"] } == [nil, .int(2001)])
+    #expect(run.things("objects", kind: "ReplicaSet").first?["facts"]?.array?.last?["text"] == "2001 pods")
   }
 }
 
 @Suite struct ObjectsSceneTests {
-  @Test func tiesLeadFromAnIngressToPodsAndTheirConfiguration() throws {
+  @Test func linksLeadFromAnIngressToPodsAndTheirConfiguration() throws {
     let run = try FrameRecording(
       world: "default", "kubectl create configmap settings --from-literal=a=b", createWeb,
       "kubectl set env deployment/web --from=configmap/settings",
       "kubectl expose deployment web --port=80", "kubectl autoscale deployment web --max=4",
       "kubectl create ingress shop --rule=/a=web:80 --rule=/b=typo:80",
       "kubectl create namespace other", "kubectl -n other run web --image=nginx:1.27 -l app=web")
-    let ties = run.frame.tree["objects"]?["ties"]?.array ?? []
+    let links = run.frame.tree["objects"]?["links"]?.array ?? []
     func targets(_ kind: Value) -> [String] {
-      ties.filter { $0["kind"] == kind }.compactMap { $0["to"]?.string }
+      links.filter { $0["kind"] == kind }.compactMap { $0["to"]?.string }
     }
-    #expect(
-      Array(targets("leads").dropFirst(2)) == ["Service default/web", "Service default/typo"])
-    #expect(
-      targets("leads").prefix(2).map { $0.prefix(16) } == ["Pod default/web-", "Pod default/web-"])
+    #expect(targets("routes") == ["Service default/web", "Service default/typo"])
+    #expect(targets("sends").map { $0.prefix(16) } == ["Pod default/web-", "Pod default/web-"])
     #expect(targets("selects").isEmpty)
     #expect(targets("uses") == ["ConfigMap default/settings", "ConfigMap default/settings"])
     #expect(targets("scales") == ["Deployment default/web"])
     #expect(run.thing("Service default/typo", in: "objects")?["health"] == "down")
-    #expect(run.thing("Pod other/web", in: "objects")?["carried"] == ["app": "web"])
+    #expect(run.thing("Pod other/web", in: "objects")?["labels"] == ["app": "web"])
     #expect(run.detail("why", of: "Service default/typo").contains("There is no service/typo"))
     run.expectConsistency()
+  }
+
+  @Test func overviewsSelectTheCardsOfThePicture() throws {
+    let run = try FrameRecording(
+      world: "default", createWeb, "kubectl run bad --image=nosuch",
+      "kubectl create job once --image=busybox:1.36 -- true",
+      "kubectl create service clusterip empty --tcp=80", "docker run -d --name db redis",
+      "unplug node-2", "sleep 60", "picture deploy job svc pods nodes container/db")
+    func flatten(_ cards: Value?) -> [Value] {
+      (cards?.array ?? []).flatMap { [$0] + flatten($0["parts"]) }
+    }
+    let listed = run.things("cluster") + run.things("objects")
+    var kinds: Set<String> = []
+    for card in flatten(run.frame.tree["picture"]) {
+      for same in listed where same["id"] == card["id"] {
+        kinds.insert(card["icon"]?.string ?? "")
+        for field in ["kind", "name", "state", "health"] { #expect(same[field] == card[field]) }
+      }
+    }
+    #expect(kinds.isSuperset(of: ["Deployment", "Job", "Service", "Pod", "Node", "Container"]))
   }
 
   @Test func detailsMatchTheTerminalAndFollowUndo() throws {

@@ -70,6 +70,6 @@ extension Console {
     let cards: [Card] = Illustrator(snapshot, Focus(Framing(words: ["nodes"]))).cards
     #expect(CardText(cards, for: snapshot).text(rows: 20).plain.contains("web"))
     let scenes: Scenes = snapshot.scenes(since: nil, isAboutDocker: false)
-    #expect(scenes.objects.things.contains { $0.id == "Pod default/web" })
+    #expect(scenes.objects.cards.contains { $0.id == "Pod default/web" })
   }
 }

@@ -28,24 +28,24 @@ struct MapVerb: ConsoleVerb {
       return console.usageError(self, Text("map takes one namespace.", "map 只接受一个命名空间。"))
     }
     let scope: String = isOfMachines ? "network" : arguments.first ?? "default"
-    var panorama: Panorama
+    var overview: Overview
     if scope == "network" {
       var world = console.world
       world.materializeNetwork()
-      panorama =
-        world.network.map { Panorama(of: $0.fabric, containers: world.dockerContainers) }
-        ?? Panorama()
+      overview =
+        world.network.map { Overview(of: $0.fabric, containers: world.dockerContainers) }
+        ?? Overview()
     } else {
       guard console.world.api.store.get(Namespace.self, ObjectKey("", scope)) != nil else {
         return console.usageError(self, Text("There is no namespace \(scope).", "没有命名空间 \(scope)。"))
       }
-      panorama = Panorama(of: console.world, namespace: scope)
-      if arguments.isEmpty { panorama.addContainers(of: console.world) }
+      overview = Overview(of: console.world, namespace: scope)
+      if arguments.isEmpty { overview.addContainers(of: console.world) }
     }
-    let before = console.recordMap(panorama, of: scope)
-    if console.settings.isTerminal { panorama.addHealth(from: console.world, namespace: scope) }
-    var drawing = PanoramaText(
-      now: panorama, before: before, language: console.language,
+    let before = console.recordMap(overview, of: scope)
+    if console.settings.isTerminal { overview.addHealth(from: console.world, namespace: scope) }
+    var drawing = MapText(
+      now: overview, before: before, language: console.language,
       isAccessible: console.settings.isAccessible, columns: console.settings.columns)
     if isOfMachines { drawing.roots = arguments }
     let text: TintedText = drawing.text
@@ -58,18 +58,18 @@ struct MapVerb: ConsoleVerb {
 /// The last map of a scope that the learner saw, and the most recent one that differed from it.
 struct MapHistory: Sendable {
   let scope: String
-  let now: Panorama
-  let before: Panorama?
+  let now: Overview
+  let before: Overview?
 }
 
 extension Console {
   /// Remembers the current map and returns the one from before the last change. Repeating `map` shows the same marks.
-  fileprivate mutating func recordMap(_ panorama: Panorama, of scope: String) -> Panorama? {
+  fileprivate mutating func recordMap(_ overview: Overview, of scope: String) -> Overview? {
     let last = debugger.mapHistory.first { $0.scope == scope }
     var before = last?.now
-    if let last, last.now == panorama { before = last.before }
+    if let last, last.now == overview { before = last.before }
     debugger.mapHistory.removeAll { $0.scope == scope }
-    debugger.mapHistory.append(MapHistory(scope: scope, now: panorama, before: before))
+    debugger.mapHistory.append(MapHistory(scope: scope, now: overview, before: before))
     return before
   }
 }

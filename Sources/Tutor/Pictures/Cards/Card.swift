@@ -1,9 +1,10 @@
 import Cluster
 import Narration
+import Resources
 import Tree
 
-/// One thing in a picture, such as a pod or a node. The terminal draws it as a row (`CardText`),
-/// and the web page as a box (`CardGraph`).
+/// One thing in a picture or an `Overview`, such as a pod or a node. The terminal draws it as a
+/// row, and the web page as a box.
 ///
 /// Cards form trees: `parts` are drawn inside a card, and `children` at the end of a link from it.
 package struct Card: Hashable, Sendable {
@@ -45,14 +46,14 @@ package struct Card: Hashable, Sendable {
   /// The ID of a placeholder child, such as "no endpoints", that says that a list is empty.
   static let absenceID: String = "None"
 
-  /// The thing's ID, which is the same as in the scenes, such as `Pod default/web-1`. An ID may
-  /// occur several times in card trees, but only once in a `CardGraph`.
-  var id: String
+  /// The thing's ID, such as `Pod default/web-1`. An ID may occur several times in card trees, but
+  /// only once in a `CardGraph` or an `Overview`.
+  package var id: String
   /// Empty for a card without a kind label, such as the count of omitted items.
   var kind: String
-  var name: String
-  var state: String = ""
-  var health: Health?
+  package var name: String
+  package var state: String = ""
+  package var health: Health?
   var facts: [Fact] = []
   /// The cards inside this one, in order: a pod's containers, a node's pods or an image's layers.
   var parts: [Card] = []
@@ -81,9 +82,11 @@ package struct Card: Hashable, Sendable {
   var hasRoutineState: Bool = false
   var role: Role?
   /// The ID of the card that contains this one on the web page, if that card is in the picture.
-  var enclosingID: String?
+  package var enclosingID: String?
   /// The root cause that `why` found, if it is in this thing.
   var cause: String = ""
+  /// Nil outside of overviews.
+  var listing: Listing?
 
   init(_ kind: String, _ name: String, id: String? = nil, state: String = "") {
     self.id = id ?? kind + " " + name
@@ -91,6 +94,22 @@ package struct Card: Hashable, Sendable {
     self.name = name
     self.state = state
   }
+
+  /// The kind and the key in an ID such as `Pod default/web` or `Node node-1`.
+  package static func kindAndKey(ofID id: String) -> (kind: String, key: ObjectKey) {
+    let kind: Substring = id.prefix { $0 != " " }
+    let rest: Substring = id.dropFirst(kind.count + 1)
+    guard let slash = rest.firstIndex(of: "/") else {
+      return (String(kind), ObjectKey("", String(rest)))
+    }
+    return (String(kind), ObjectKey(String(rest[..<slash]), String(rest[slash...].dropFirst())))
+  }
+
+  /// The kind in English, such as `Node`, even if the card shows none.
+  package var idKind: String { String(id.prefix { $0 != " " }) }
+
+  /// The texts of its facts, on one line.
+  package var factsText: String { facts.map(\.text).joined(separator: " ") }
 
   /// This card and all its descendants.
   var all: [Card] { [self] + (parts + children).flatMap(\.all) }
@@ -106,7 +125,7 @@ package struct Card: Hashable, Sendable {
   private var icon: String {
     if ["container", "init", "sidecar", "ephemeral"].contains(kind) { return "Container" }
     if id == "Host " + Place.outsideName { return "Client" }
-    let word = String(id.prefix { $0 != " " })
+    let word: String = idKind
     return ["Balancer": "LoadBalancer", "Subjects": "User", "More": "", "Unscheduled": ""][word]
       ?? word
   }

@@ -3,13 +3,15 @@ import Tree
 /// A picture for the web page. It merges card trees into a graph with one card for each ID and
 /// typed links between cards.
 package struct CardGraph: Hashable, Sendable {
-  struct Link: Hashable, Sendable {
-    /// `owns` exists only while a picture is built. It then becomes nesting.
-    enum Kind: String, Sendable { case owns, selects, mounts, uses, routes, sends, blocked }
+  package struct Link: Hashable, Sendable {
+    /// `owns` exists only while a picture is built. It then becomes nesting. `joins` is a network link.
+    package enum Kind: String, Sendable {
+      case owns, selects, mounts, uses, routes, sends, blocked, scales, joins
+    }
 
-    let from: String
-    let to: String
-    var kind: Kind
+    package let from: String
+    package let to: String
+    package var kind: Kind
     var labels: [String] = []
     var traffic: Card.Traffic?
   }
@@ -166,7 +168,7 @@ package struct CardGraph: Hashable, Sendable {
 }
 
 extension CardGraph.Link {
-  fileprivate var tree: Value {
+  var tree: Value {
     var tree: Value = ["from": .string(from), "to": .string(to), "kind": .string(kind.rawValue)]
     let label: String = labels.prefix(3).joined(separator: ", ") + (labels.count > 3 ? ", …" : "")
     if !label.isEmpty { tree["label"] = .string(label) }

@@ -69,12 +69,11 @@ extension Illustrator {
     // Without the learner's pods, a node would look idle.
     var counts: [String: Int] = [:]
     for case let pod as Object<Pod> in world.api.store.tables[Catalog.pods].records
-    where !Panorama.isSystem(pod.namespace) && !pod.body.isTerminal {
+    where !pod.namespace.isSystemNamespace && !pod.body.isTerminal {
       counts[pod.spec.nodeName, default: 0] += 1
     }
     for node in nodes {
-      guard let count = counts[Panorama.parts(of: node).key.name] else { continue }
-      graph.cards[node]?.note("", say(count == 1 ? "1 pod" : "\(count) pods", "\(count) 个 Pod"))
+      graph.cards[node]?.note("", podCount(counts[Card.kindAndKey(ofID: node).key.name]))
     }
     for holder in nodes + ["Unscheduled"] { graph.remove("More in " + holder) }
     graph.remove("Unscheduled")

@@ -103,13 +103,12 @@ extension Illustrator {
     }
   }
 
-  private func card(of container: DockerContainer, in engine: DockerEngine) -> Card {
-    let thing = Panorama.Thing(container)
+  func card(of container: DockerContainer, in engine: DockerEngine) -> Card {
     let policy = container.limits.restart.policy
-    var card = Card("container", thing.name, id: "Container \(thing.name)@\(engine.host)")
+    var card = Card("container", container.name, id: container.cardID(on: engine.host))
     card.enclosingID = "Host " + engine.host
     let check: String? = container.isRunning ? container.health.map { " (\($0.status))" } : nil
-    card.state = thing.state + (check ?? "")
+    card.state = container.stateText + (check ?? "")
     card.health = container.condition
     if container.isRunning, world.networkFault(of: engine.host) != nil {
       card.health = .down
@@ -118,7 +117,7 @@ extension Illustrator {
     if change == .killing, subject.map(id(of:)) == card.id {
       card.state += say(", ", "，") + Self.signalSent[language]
     }
-    card.tag(thing.labels.split(separator: " ").map(String.init))
+    card.tag(container.tags)
     if policy != .no { card.note("restart:", policy.rawValue) }
     if container.restarts > 0 { card.note(say("restarts:", "重启次数"), "\(container.restarts)") }
     if wants(.warnings), let count = container.health?.failures, count > 0 {

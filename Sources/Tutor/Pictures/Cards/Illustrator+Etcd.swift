@@ -25,7 +25,7 @@ extension Illustrator {
     for change in world.api.store.history where change.revision <= revision {
       let name: String = folders[change.kind] + change.key.text
       let isNoise: Bool = [Catalog.events, Catalog.leases].contains(change.kind)
-      if word == nil, isNoise || Panorama.isSystem(change.key.namespace) { continue }
+      if word == nil, isNoise || change.key.namespace.isSystemNamespace { continue }
       guard name.hasPrefix(prefix) else { continue }
       if change.old == nil { keys[name] = nil }
       let old = keys[name] ?? (sceneID(of: change.record), change.revision, 0, 0)

@@ -7,7 +7,7 @@ import Tree
 import Typography
 import Why
 
-// Builds the card of one API object: the box in a picture that shows its name, state and *facts*
+// Builds the card of one API object: the box in a picture that shows its `outline` and its *facts*
 // (detail lines). The `framing` holds the picture's subjects and the facts that it asks for. If the
 // picture highlights a change, `change` is its kind, and `current` and `previous` are the object
 // after and before it. `snapshot.hidesCauses` is set while the learner must find a fault unaided.
@@ -22,7 +22,7 @@ extension Illustrator {
 
   /// - Parameter isRolling: true during a rollout, which suggests images.
   func card(of record: any Record, isOnNode: Bool = false, isRolling: Bool = false) -> Card {
-    var card = Card(record.resource.kind, record.name, id: sceneID(of: record))
+    var card: Card = outline(of: record)
     let tree: Value = record.tree
     let pod: Object<Pod>? = record as? Object<Pod>
     if let pod { describe(pod, on: &card, isOnNode: isOnNode) } else { describe(record, on: &card) }
@@ -130,30 +130,19 @@ extension Illustrator {
       + (numbers.isEmpty ? "" : say(" on ", "，端口 ") + numbers.joined(separator: ", "))
   }
 
-  /// Sets the state, health and kind-specific facts of any object other than a pod.
+  /// Adds the kind-specific facts of any object other than a pod.
   private func describe(_ record: any Record, on card: inout Card) {
     let tree: Value = record.tree
-    let progress: String = record.statusSummary
-    card.state = [".phase", ".loadBalancer.ingress[0].ip", ".addresses[0].value"]
-      .map { tree.text(".status" + $0) }.joined()
-    card.health = Panorama.health(of: record, in: world.api)
     switch card.kind {
-    case "Job":
-      card.state = card.health == .down ? "Failed" : say("\(progress) complete", "已完成 \(progress)")
     case "Service":
-      card.state = tree.text(".spec.clusterIP") + tree.text(".spec.externalName")
-      card.note(progress.hasPrefix("NodePort") ? "" : "LoadBalancer", progress)
+      let endpoint: String = record.statusSummary
+      card.note(endpoint.hasPrefix("NodePort") ? "" : "LoadBalancer", endpoint)
       for port in tree.list(".spec.ports") where wants(.addresses) {
         card.note("port", port.text(".port"))
         card.note("targetPort", port.text(".targetPort"))
       }
-    case "Ingress", "Gateway":
-      if card.state.isEmpty { card.state = say("no address", "没有地址") }
-      card.parts = listenerCards(of: record)
-      if snapshot.hidesCauses, card.health == .down { card.health = nil }
-    case "HTTPRoute":
-      if snapshot.hidesCauses { card.health = nil }
-      if card.health == .down { card.state = Panorama.failedCondition(of: record) ?? "" }
+    case "Ingress", "Gateway": card.parts = listenerCards(of: record)
+    case "HTTPRoute": break
     case "ClusterRole" where wants(.plain) && tree.list(".rules").count > 7:
       card.state = "\(tree.list(".rules").count)" + say(" rules", " 条规则")
     case "Role", "ClusterRole":
@@ -174,9 +163,6 @@ extension Illustrator {
         card.note(name, used + "/" + hard.brief)
       }
     case "HorizontalPodAutoscaler":
-      card.state =
-        tree.text(".spec.minReplicas") + "–" + tree.text(".spec.maxReplicas")
-        + say(" replicas", " 个副本")
       let source =
         tree.text(".spec.metrics[0].type") == "Resource" ? "resource" : "containerResource"
       let metric: Value = tree.value(at: ".spec.metrics[0].\(source)") ?? .null
@@ -194,17 +180,12 @@ extension Illustrator {
       card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))
       let terms: String = ".spec.nodeAffinity.required.nodeSelectorTerms"
       card.note(say("only on", "仅限"), tree.words(terms + "[0].matchExpressions[0].values"))
-    case "APIService":
-      let isAvailable: Bool = tree.text(".status.conditions[0].status") == "True"
-      card.state = isAvailable ? "Available" : tree.text(".status.conditions[0].reason")
-      card.health = isAvailable ? .ok : .down
     case "NetworkPolicy":
       guard let policy = record as? Object<NetworkPolicy> else { break }
       let spec = policy.body.spec
       if !snapshot.hidesCauses, !isEnforced(policy) {
         card.note("", say("not enforced by the network plugin", "网络插件不执行此策略"), tone: .mismatch)
       }
-      card.state = spec.policyTypes.joined(separator: ", ")
       for rule in spec.ingress { card.note(say("from", "来自"), text(of: rule.from, rule.ports)) }
       for rule in spec.egress { card.note(say("to", "发往"), text(of: rule.to, rule.ports)) }
       if spec.policyTypes.contains("Ingress"), spec.ingress.isEmpty {
@@ -216,15 +197,11 @@ extension Illustrator {
     case _ where record is CustomObject:
       for (key, value) in (tree["spec"]?.object ?? Fields()).prefix(4)
       where value.array == nil && value.object == nil { card.note(key + ":", value.brief) }
-    default:
-      // Show only the desired count, because the ready count can lag behind the pods drawn below.
-      guard let desired = progress.split(separator: "/").last else { break }
-      card.state = say("wants \(desired)", "期望 \(desired) 个")
+    default: break
     }
     // A card has room for seven facts. A longer list shows six and the number of the rest.
     let more = Card.Fact(text: "+\(card.facts.count - 6)")
     if card.facts.count > 7 { card.facts = card.facts.prefix(6) + [more] }
-    if record.isBeingDeleted { card.state = "Terminating" }
   }
 }
 

@@ -63,10 +63,10 @@ extension Illustrator {
       let service: Object<Service>? = world.api.store.get(Service.self, balancer.service)
       let isLocal: Bool = service?.tree.text(".spec.externalTrafficPolicy") == "Local"
       let ready: Set<String> =
-        Panorama.readyEndpoints(in: world.api, balancer.service.namespace)[
+        world.api.readyEndpoints(in: balancer.service.namespace)[
           "Service " + balancer.service.text] ?? []
       let endpointNodes: [String] = ready.compactMap {
-        world.api.store.get(Pod.self, Panorama.parts(of: $0).key)?.spec.nodeName
+        world.api.store.get(Pod.self, Card.kindAndKey(ofID: $0).key)?.spec.nodeName
       }
       card.children = nodeCards(nodes).filter { $0.id != "Unscheduled" }.map {
         $0.health == .down || isLocal && !endpointNodes.contains($0.name)

@@ -18,7 +18,7 @@ extension Illustrator {
       card.note(say("routes from", "路由来源"), listener.text(".allowedRoutes.namespaces.from"))
       let status: Value? = tree.list(".status.listeners").first { $0.text(".name") == name }
       guard let conditions = status?.list(".conditions"), !snapshot.hidesCauses else { return card }
-      let failure: String? = Panorama.failedCondition(among: conditions)
+      let failure: String? = conditions.failedCondition
       card.health = failure == nil ? .ok : .down
       card.note("", failure ?? "", tone: .mismatch)
       return card
@@ -28,16 +28,9 @@ extension Illustrator {
   /// Returns the routes that name a Gateway. A route that it has not accepted gets a blocked link.
   func routeCards(of gateway: any Record) -> [Card] {
     var cards: [Card] = []
-    for route in Panorama.routes(of: world.api) {
-      let namesGateway: Bool = route.tree.list(".spec.parentRefs").contains {
-        ObjectKey($0["namespace"]?.string ?? route.namespace, $0.text(".name")) == gateway.key
-      }
-      guard namesGateway, var card = link("httproute", route.name, in: route.namespace).first
-      else { continue }
-      let conditions: [Value] = route.tree.list(".status.parents").flatMap {
-        $0.list(".conditions")
-      }
-      let isRejected: Bool = conditions.contains {
+    for route in world.api.entrances where route.gateways.contains(gateway.key) {
+      guard var card = link("httproute", route.name, in: route.namespace).first else { continue }
+      let isRejected: Bool = route.routeConditions.contains {
         $0["type"] == "Accepted" && $0["status"] == "False"
       }
       if isRejected, !snapshot.hidesCauses { card.relation = .blocked }

@@ -44,7 +44,12 @@ extension Illustrator {
     let records: [any Record] = graph.order.filter { graph.cards[$0]?.iconOverride == nil }
       .compactMap(
         record(withID:))
-    for record in records { addReferences(of: record, among: records, to: &graph) }
+    let pods = PodIndex(records)
+    for record in records {
+      addOwner(of: record, among: records, to: &graph)
+      addLinks(of: record, among: pods, to: &graph)
+      addControllers(of: record, among: records, to: &graph)
+    }
     for case let service as Object<Service> in records {
       let id: String = sceneID(of: service)
       graph.cards[id] = graph.cards[id].map { namingProblem(of: service, on: $0) }
@@ -63,98 +68,65 @@ extension Illustrator {
     return graph
   }
 
-  /// Replaces an unhealthy Service's state, normally its address, with its problem, because the web
-  /// page colors the state by health.
-  private func namingProblem(of service: Object<Service>, on plain: Card) -> Card {
-    guard let health = plain.health, !service.isBeingDeleted else { return plain }
-    var card: Card = plain
-    let absence = Card.Fact(text: Self.noEndpoints[language], tone: .mismatch)
-    card.state =
-      health == .down ? say("no ready endpoints", "没有就绪端点") : say("no external IP", "没有外部 IP")
-    if let index = card.facts.firstIndex(of: absence) {
-      card.state = card.facts.remove(at: index).text
-    }
-    card.facts.insert(Card.Fact(label: "clusterIP", text: plain.state), at: 0)
-    return card
-  }
-
   func record(withID id: String) -> (any Record)? {
-    let (kind, key): (String, ObjectKey) = Panorama.parts(of: id)
+    let (kind, key): (String, ObjectKey) = Card.kindAndKey(ofID: id)
     return world.api.types.indices.lazy.filter { world.api.types[$0].resource.kind == kind }
       .compactMap { world.api.store.get($0, key) }.first
   }
 
-  private func addReferences(
+  /// Links to the owner, or else to the owner's owner, as for a pod whose ReplicaSet is not drawn.
+  private func addOwner(
     of record: any Record, among records: [any Record], to graph: inout CardGraph
   ) {
-    let id: String = sceneID(of: record)
-    // Link to the owner, or else to the owner's owner, as for a pod whose ReplicaSet is not drawn.
     let lineage: [String] = [
       record.metadata.controller?.uid, owner(of: record)?.metadata.controller?.uid,
     ].compactMap { $0 }
     let owners: [any Record] = lineage.flatMap { uid in records.filter { $0.uid == uid } }
-    if let owner = owners.first, !(owner is Object<Node>) {
-      graph.connect(sceneID(of: owner), .owns, id)
+    guard let owner = owners.first, !(owner is Object<Node>) else { return }
+    graph.connect(sceneID(of: owner), .owns, sceneID(of: record))
+  }
+
+  private func addLinks(of record: any Record, among pods: PodIndex, to graph: inout CardGraph) {
+    let id: String = sceneID(of: record)
+    if let pod = record as? Object<Pod>, var card = graph.cards[id] {
+      noteLostNode(of: pod, on: &card)
+      if pod.metadata.controller?.kind == "Node" {
+        card.note("", say("mirror of a static pod", "静态 Pod 的镜像 Pod"))
+      }
+      graph.cards[id] = card
     }
-    if let pod = record as? Object<Pod> { return addReferences(of: pod, to: &graph) }
-    let pods: [Object<Pod>] = records.compactMap { $0 as? Object<Pod> }
-    let tree: Value = record.tree
-    let scope: String = record.namespace + "/"
-    switch record.resource.kind {
-    case "Service", "NetworkPolicy", "PodDisruptionBudget":
-      if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
-      for pod in pods
-      where pod.namespace == record.namespace
-        && record.podSelector?.matches(pod.metadata.labels) == true
-      {
-        graph.connect(id, .selects, sceneID(of: pod))
+    if record is Object<Service> { graph.connect("Balancer " + record.key.text, .uses, id) }
+    for link in record.links(among: pods) {
+      if link.kind == .mounts, wants(.mounts), graph.cards[link.to] == nil {
+        let (kind, key): (String, ObjectKey) = Card.kindAndKey(ofID: link.to)
+        let target: Card? = self.record(withID: link.to).map { card(of: $0) }
+        graph.add(target ?? missingCard(kind, key.name, id: link.to))
       }
-    case "PersistentVolumeClaim":
-      graph.connect(id, .uses, "PersistentVolume " + tree.text(".spec.volumeName"))
-      graph.connect(id, .uses, "StorageClass " + tree.text(".spec.storageClassName"))
-    case "Ingress":
-      for entry in tree.list(".spec.tls") {
-        let secret: String = "Secret " + scope + entry.text(".secretName")
-        graph.connect(id, .uses, secret, label: "TLS " + entry.words(".hosts"))
-      }
-      graph.connect(id, .uses, "IngressClass " + tree.text(".spec.ingressClassName"))
-      for pod in pods where serves(pod, record) {
-        graph.connect(sceneID(of: pod), .uses, id, label: say("reads", "读取"))
-      }
-    case "Gateway":
-      let flag: String = "--gatewayclass=" + tree.text(".spec.gatewayClassName")
-      for pod in pods where pod.spec.containers.contains(where: { $0.args.contains(flag) }) {
-        graph.connect(sceneID(of: pod), .uses, id, label: say("reads", "读取"))
-      }
-    default:
-      graph.connect(id, .uses, "CustomResourceDefinition " + record.resource.groupResource)
+      guard graph.cards[link.from] != nil, graph.cards[link.to] != nil else { continue }
+      let kind: CardGraph.Link.Kind = link.kind == .routes && !isServed(record) ? .uses : link.kind
+      graph.connect(link.from, kind, link.to, label: link.labels.first ?? "")
     }
   }
 
-  private func addReferences(of pod: Object<Pod>, to graph: inout CardGraph) {
-    let id: String = sceneID(of: pod)
-    if pod.isBeingDeleted || !pod.isMarkedReady, Panorama.isLost(pod, in: world.api) {
-      graph.cards[id]?.state += say(", node lost", "，节点失联")
-    }
-    if pod.metadata.controller?.kind == "Node" {
-      graph.cards[id]?.note("", say("mirror of a static pod", "静态 Pod 的镜像 Pod"))
-    }
-    for (target, isMounted) in Panorama.references(of: pod) {
-      if isMounted, wants(.mounts), graph.cards[target] == nil {
-        let (kind, key): (String, ObjectKey) = Panorama.parts(of: target)
-        graph.add(
-          record(withID: target).map { card(of: $0) } ?? missingCard(kind, key.name, id: target))
-      }
-      graph.connect(id, isMounted ? .mounts : .uses, target)
+  /// Links an Ingress or a Gateway to the pods that read it.
+  private func addControllers(
+    of record: any Record, among records: [any Record], to graph: inout CardGraph
+  ) {
+    guard ["Ingress", "Gateway"].contains(record.resource.kind) else { return }
+    for case let pod as Object<Pod> in records where serves(pod, record) {
+      graph.connect(sceneID(of: pod), .uses, sceneID(of: record), label: say("reads", "读取"))
     }
   }
 
-  /// True if the pod is the controller of the Ingress's class.
-  private func serves(_ pod: Object<Pod>, _ ingress: any Record) -> Bool {
-    let name: String = ingress.tree.text(".spec.ingressClassName")
+  /// True if the pod is the controller of an Ingress's or a Gateway's class.
+  private func serves(_ pod: Object<Pod>, _ entrance: any Record) -> Bool {
+    let arguments: [String] = pod.spec.containers.flatMap(\.args)
+    guard entrance is Object<Ingress> else {
+      return arguments.contains("--gatewayclass=" + entrance.tree.text(".spec.gatewayClassName"))
+    }
+    let name: String = entrance.tree.text(".spec.ingressClassName")
     guard let type = record(withID: "IngressClass " + name) else { return false }
-    let flag: String = "--controller-class=" + type.tree.text(".spec.controller")
-    return pod.spec.containers.contains { $0.args.contains(flag) }
+    return arguments.contains("--controller-class=" + type.tree.text(".spec.controller"))
   }
 
   private func placeInNamespace(_ record: any Record, _ graph: inout CardGraph) {

@@ -82,32 +82,17 @@ extension Illustrator {
     return [target.reached(by: label, kinds[title] ?? .uses)]
   }
 
+  /// A route that no controller serves gets plain links instead of routing arrows.
+  func isServed(_ route: any Record) -> Bool { Investigation(snapshot).rejection(of: route) == nil }
+
   /// The Services of an Ingress or an HTTPRoute, with the hosts and paths that lead to each.
   private func backends(of route: any Record) -> [Card] {
-    let spec: Value = route.tree["spec"] ?? .null
-    var links: [(label: String, service: String, namespace: String?)] = []
-    for rule in spec.list(".rules") {
-      links += rule.list(".http.paths").map {
-        (rule.text(".host") + $0.text(".path"), $0.text(".backend.service.name"), nil)
-      }
-      let hosts: String = spec.list(".hostnames").map(\.brief).joined(separator: ",")
-      let paths: String = rule.list(".matches").map { match in
-        match.text(".path.value")
-          + match.list(".headers").map { " \($0.text(".name")): \($0.text(".value"))" }.joined()
-      }.joined(separator: ",")
-      let targets: [Value] = rule.list(".backendRefs")
-      links += targets.map {
-        let weight: String = say(" weight ", " 权重 ") + ($0["weight"]?.brief ?? "1")
-        let label: String = hosts + paths + (targets.count > 1 ? weight : "")
-        return (label, $0.text(".name"), $0["namespace"]?.string)
-      }
-    }
-    links.append((say("default", "默认"), spec.text(".defaultBackend.service.name"), nil))
-    // A route that no controller serves gets plain links instead of routing arrows.
-    let isServed: Bool = Investigation(snapshot).rejection(of: route) == nil
-    return limited(links.filter { !$0.service.isEmpty }, keeping: { _ in false }) {
-      let namespace: String = $0.namespace ?? route.namespace
-      var card: Card = link("service", $0.service, in: namespace, label: $0.label)[0]
+    let isServed: Bool = isServed(route)
+    return limited(route.backends, keeping: { _ in false }) { (backend: RouteBackend) -> Card in
+      let weight: String = backend.weight.map { say(" weight ", " 权重 ") + $0 } ?? ""
+      let label: String = (backend.match ?? say("default", "默认")) + weight
+      let service: ObjectKey = backend.service
+      var card: Card = link("service", service.name, in: service.namespace, label: label)[0]
       if !isServed { card.relation = .uses }
       if wants(.plain) { card.children = [] }
       return card

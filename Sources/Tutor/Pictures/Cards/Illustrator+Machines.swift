@@ -29,7 +29,7 @@ extension Illustrator {
     let live = all.filter { !$0.body.isTerminal }
     // Hide system pods and completed pods, unless the picture names or highlights them.
     let shown = all.filter {
-      !Panorama.isSystem($0.namespace) && $0.status.phase != "Succeeded" || $0 === subjectPod
+      !$0.namespace.isSystemNamespace && $0.status.phase != "Succeeded" || $0 === subjectPod
         || named.contains($0.uid)
     }
     // The empty node name holds the unscheduled pods.
@@ -72,6 +72,10 @@ extension Illustrator {
   /// A node without its pods, or a machine that is not a node.
   func card(ofMachine name: String) -> Card {
     if let node = world.api.store.get(Node.self, ObjectKey("", name)) { return card(ofNode: node) }
+    return card(ofHostNamed: name)
+  }
+
+  func card(ofHostNamed name: String) -> Card {
     var card = Card("", name, id: "Host " + name)
     if let fault = world.networkFault(of: name) {
       card.state = fault[language]
@@ -153,30 +157,32 @@ extension Illustrator {
     [.apiServer, .scheduler, .controllerManager] + (world.hasCloud ? [.cloudControllerManager] : [])
   }
 
+  /// - Parameter node: empty for a component that runs on no node.
+  func card(of part: ComponentStatus, on node: String) -> Card {
+    // Read the Lease from the store, because a new leader may not have seen the response yet.
+    let holder: String? = world.api.store.get(Lease.self, ObjectKey("kube-system", part.name))?
+      .spec.holderIdentity
+    let isElected: Bool =
+      [.waitsForLease, .standsBy].contains(part.condition)
+      && holder?.hasPrefix(node + "_") == true
+    let condition: ComponentStatus.Condition = isElected ? .leads : part.condition
+    let title: String = part.name + (node.isEmpty ? "" : "@" + node)
+    var card = Card("", title, id: "Component " + title)
+    card.state = condition == .running ? say("running", "运行中") : condition.text[language]
+    card.health = condition.health
+    card.hasRoutineState = condition == .running
+    if wants(.versions) { card.facts = images(ofComponent: part.name, on: node) }
+    if wants(.flannelRoutes), part.name == "flanneld" { card.facts += flannelRoutes(on: node) }
+    return card
+  }
+
   /// Every instance of a component, with its state.
   func componentCards(_ name: String, on host: String) -> [Card] {
     let status = ClusterStatus(world)
-    func card(_ part: ComponentStatus, on node: String) -> Card {
-      // Read the Lease from the store, because a new leader may not have seen the response yet.
-      let holder: String? = world.api.store.get(Lease.self, ObjectKey("kube-system", part.name))?
-        .spec.holderIdentity
-      let isElected: Bool =
-        [.waitsForLease, .standsBy].contains(part.condition)
-        && holder?.hasPrefix(node + "_") == true
-      let condition: ComponentStatus.Condition = isElected ? .leads : part.condition
-      let title: String = part.name + (node.isEmpty ? "" : "@" + node)
-      var card = Card("", title, id: "Component " + title)
-      card.state = condition == .running ? say("running", "运行中") : condition.text[language]
-      card.health = condition.health
-      card.hasRoutineState = condition == .running
-      if wants(.versions) { card.facts = images(ofComponent: part.name, on: node) }
-      if wants(.flannelRoutes), part.name == "flanneld" { card.facts += flannelRoutes(on: node) }
-      return card
-    }
     if name.hasPrefix("etcd") {
       return status.etcdMembers.enumerated().compactMap { index, member in
         guard !world.etcd.members[index].isRemoved else { return nil }
-        var shown: Card = card(member, on: "")
+        var shown: Card = card(of: member, on: "")
         if world.etcd.leader == index {
           shown.state = say("leader", "领导者")
           shown.hasRoutineState = world.etcd.members.count == 1
@@ -188,7 +194,7 @@ extension Illustrator {
     let nodes = world.kubelets.names.prefix(isInCluster ? Self.siblingLimit : 0)
     let cards: [Card] = nodes.flatMap { node in
       (status.controlPlane(on: node) + status.agents(on: node)).filter { $0.name.hasSuffix(name) }
-        .map { card($0, on: node) }
+        .map { card(of: $0, on: node) }
     }
     // If no node runs it, it is a control plane component without a node, or some other program.
     guard cards.isEmpty else { return cards }
@@ -200,7 +206,8 @@ extension Illustrator {
     let condition: ComponentStatus.Condition = status.condition(of: component)
     return [
       card(
-        ComponentStatus(name: component.name, component: component, condition: condition), on: "")
+        of: ComponentStatus(name: component.name, component: component, condition: condition),
+        on: "")
     ]
   }
 }

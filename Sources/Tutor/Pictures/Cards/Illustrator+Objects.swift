@@ -36,7 +36,7 @@ extension Illustrator {
   }
 
   private static func belongsToLearner(_ record: any Record) -> Bool {
-    !Panorama.isSystem(record is Object<Namespace> ? record.name : record.namespace)
+    !(record is Object<Namespace> ? record.name : record.namespace).isSystemNamespace
       && record.key != ObjectKey("default", "kubernetes") && record.name != "kube-root-ca.crt"
   }
 
@@ -131,7 +131,7 @@ extension Illustrator {
       let hasSurplus: Bool = pods.count { $0 is Object<Pod> } > desired
       let isSettled: Bool = ready >= desired && !hasSurplus && !owner.isBeingDeleted
       let settledHealth: Health? = desired > 0 ? .ok : nil
-      card.health = Panorama.rolloutHealth(of: owner) ?? (isSettled ? settledHealth : .pending)
+      card.health = owner.rolloutHealth ?? (isSettled ? settledHealth : .pending)
       return card
     }
     return tree(root, depth: 0, isRolling: false)

@@ -27,10 +27,22 @@ extension Illustrator {
 
   var customerCard: Card { Card("", say("customer", "顾客"), id: "Client customer") }
 
+  var kubectlCard: Card {
+    var card = Card("", "kubectl", id: ClusterScene.clientID)
+    card.iconOverride = "Terminal"
+    return card
+  }
+
+  /// The control plane without its components.
+  var controlPlaneOutline: Card {
+    var card = Card("", say("control plane", "控制平面"), id: ClusterScene.controlPlaneID)
+    if world.isManaged { card.state = say("run by the provider", "由云厂商管理") }
+    return card
+  }
+
   var controlPlaneCards: [Card] {
     guard !world.kubelets.names.isEmpty else { return [] }
-    var card = Card("", say("control plane", "控制平面"), id: "ControlPlane")
-    if world.isManaged { card.state = say("run by the provider", "由云厂商管理") }
+    var card: Card = controlPlaneOutline
     card.parts = (controlPlaneComponents.map(\.name) + ["etcd"]).flatMap {
       componentCards($0, on: "")
     }
@@ -39,17 +51,13 @@ extension Illustrator {
 
   /// The hosts of the flannel laboratory, with their daemons and pods.
   func laboratoryCards(named subject: Framing.Subject) -> [Card] {
-    let things: [Panorama.Thing] = ClusterScene(world, language, isAboutDocker: false).panorama
-      .things
-    func card(_ thing: Panorama.Thing) -> Card {
-      var shown = Card(
-        ["Pod", "netns"].contains(thing.kind) ? thing.kind : "", thing.name, id: thing.id,
-        state: thing.state)
-      shown.health = thing.health
-      shown.parts = things.filter { $0.parent == thing.id }.map(card)
-      return shown
+    let all: [Card] = ClusterScene(self, isAboutDocker: false).overview.cards
+    return all.filter { $0.idKind == "Host" && subject.matches($0.name) }.map { (host: Card) in
+      var card: Card = host
+      card.parts = all.filter { $0.enclosingID == host.id }
+      card.update { if $0.hasRoutineState { $0.state = "" } }
+      return card
     }
-    return things.filter { $0.kind == "Host" && subject.matches($0.name) }.map(card)
   }
 
   /// Recent commands with the end of their output. A client is linked to its server, if that is a subject.

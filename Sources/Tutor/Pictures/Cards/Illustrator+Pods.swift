@@ -14,19 +14,10 @@ import Why
 extension Illustrator {
   static let signalSent = Text("signal sent", "已发送信号")
 
-  /// Sets a pod card's state, health, facts and containers. `isOnNode` is true if the pod's node
+  /// Adds a pod card's facts and containers. `isOnNode` is true if the pod's node
   /// need not be named, as when the card is drawn inside it.
   func describe(_ pod: Object<Pod>, on card: inout Card, isOnNode: Bool) {
     let summary: Pod.Summary = pod.body.summary(pod.metadata)
-    card.health = Panorama.health(of: pod, in: world.api)
-    // The containers of a lost node keep their last status, so they can all look ready.
-    if summary.reason == "Running" && summary.ready == summary.total && card.health != .ok {
-      card.state = pod.isMarkedReady ? say("node lost", "节点失联") : say("not ready", "未就绪")
-    } else {
-      card.state = "\(summary.ready)/\(summary.total) \(summary.reason)"
-    }
-    // An eviction sets the phase before the containers' status.
-    if pod.body.isTerminal, summary.ready > 0 { card.state = summary.reason }
     let node: String = pod.spec.nodeName
     card.isNamed = framing.subjects.contains { $0.name == pod.name }
     if ProxyController(pod) != nil { card.role = .proxy }
@@ -101,14 +92,14 @@ extension Illustrator {
     } else if current.state.running != nil {
       let isReady: Bool = current.ready || kind == "init" || isEphemeral
       card.state = isReady ? "Running" : say("Running, not ready", "Running，未就绪")
-      let isStale: Bool = pod.body.isTerminal || Panorama.isLost(pod, in: world.api)
+      let isStale: Bool = pod.body.isTerminal || world.api.isLost(pod)
       let runningHealth: Health = current.ready || isEphemeral ? .ok : .pending
       card.health = isStale ? nil : runningHealth
       if isStale { card.note("", say("as last reported", "最后一次上报的状态")) }
     } else {
       let reason: String = current.state.waiting?.reason ?? ""
       card.state = ["", "PodInitializing"].contains(reason) ? "Waiting" : reason
-      card.health = Panorama.isFailure(reason) ? .down : .pending
+      card.health = reason.isFailureStatus ? .down : .pending
     }
     if kind == "sidecar", framing.fields.contains(".spec.restartPolicy") {
       card.note("restartPolicy:", "Always")

@@ -14,12 +14,14 @@ import Timeline
 ///
 /// `cards(named:)` dispatches each subject to an extension:
 ///
-/// - API objects: `Objects`, `Links`, `Facts`, `Details`, `Pods`, `Usage`, `Gateways` and
+/// - API objects: `Objects`, `Outlines`, `Links`, `Facts`, `Details`, `Pods`, `Usage`, `Gateways` and
 ///   `Selectors`.
 /// - Machines and tools: `Machines`, `Docker`, `Etcd`, `Releases`, `Credentials` and `Overviews`.
 /// - Requests: `Traffic`, `Stream`, `Traces`, `Lookups` and `Forwarding`.
 /// - The chain of a `why` answer: `Causes`.
 /// - Only for the web page: `Graph`, `Containment`, `Stage` and `Goals`.
+///
+/// `objectScene` and `ClusterScene` select the same cards for the page's overviews.
 package struct Illustrator {
   /// The maximum number of sibling cards. Further ones are replaced by a count.
   static let siblingLimit: Int = 12
@@ -114,10 +116,7 @@ package struct Illustrator {
     case "traffic", "request": return requestCards(named: subject)
     case "customer" where snapshot.kind("customer") == nil: return [customerCard]
     case "registry" where snapshot.kind("registry") == nil: return registryCards
-    case "kubectl":
-      var card = Card("", "kubectl", id: "Client kubectl")
-      card.iconOverride = "Terminal"
-      return [card]
+    case "kubectl": return [kubectlCard]
     case "host" where world.isLaboratory, "hosts" where world.isLaboratory:
       return laboratoryCards(named: subject)
     case "host", "hosts", "container", "image", "network", "volume":

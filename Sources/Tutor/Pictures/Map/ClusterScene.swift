@@ -7,36 +7,31 @@ import Simulation
 
 /// The cluster scene of the web view: machines, with the components, pods and containers on them.
 ///
-/// It fills a `Panorama`, in which each box is a `Thing` that is drawn inside its `parent`. A
-/// *laboratory* is a world with machines but no cluster, and `fabric` is the simulated Linux
+/// A *laboratory* is a world with machines but no cluster, and `fabric` is the simulated Linux
 /// network.
 package struct ClusterScene {
-  typealias Thing = Panorama.Thing
-
   /// The maximum number of nodes that are listed. Further ones are counted.
   static let nodeLimit: Int = 100
   package static let clientID: String = "Client kubectl"
   package static let controlPlaneID: String = "ControlPlane"
 
-  private let sharedWorld: Shared<World>
-  private var world: World { _read { yield sharedWorld.wrappedValue } }
-  private let language: Language
+  private let illustrator: Illustrator
+  private var world: World { _read { yield illustrator.world } }
   private let status: ClusterStatus
   let isAboutDocker: Bool
-  package private(set) var panorama = Panorama()
-  /// The scene IDs of the components that are shown.
+  package private(set) var overview = Overview()
+  /// The card IDs of the components that are shown.
   private(set) var ids: [Component: String] = [:]
-  /// The components by id.
+  /// The components by card ID.
   package private(set) var components: [String: Component] = [:]
 
   /// The machines, without the cluster's pods.
   ///
   /// - Parameter isAboutDocker: shows the workstation even if it is idle, and leaves out Kubernetes.
-  package init(_ world: World, _ language: Language, isAboutDocker: Bool) {
-    sharedWorld = Shared(wrappedValue: world)
-    self.language = language
+  package init(_ illustrator: Illustrator, isAboutDocker: Bool) {
+    self.illustrator = illustrator
     self.isAboutDocker = isAboutDocker
-    status = ClusterStatus(world)
+    status = ClusterStatus(illustrator.world)
     if world.isLaboratory {
       addLaboratory()
       return
@@ -47,65 +42,71 @@ package struct ClusterScene {
   }
 
   /// Places the pods of the objects scene on their nodes.
-  mutating func addPods(of objects: Panorama, _ census: PodCensus) {
+  mutating func addPods(of objects: Overview, _ census: PodCensus) {
     var nodes: Set<String> = []
-    for index in panorama.things.indices where panorama.things[index].kind == "Node" {
-      nodes.insert(panorama.things[index].name)
-      panorama.things[index].pods = census.onNode[panorama.things[index].name] ?? 0
+    for (index, card) in overview.cards.enumerated() where card.idKind == "Node" {
+      nodes.insert(card.name)
+      guard census.isPartial else { continue }
+      overview.cards[index].note("", illustrator.podCount(census.onNode[card.name]))
     }
     guard !nodes.isEmpty else { return }
-    var listed = 0
-    for var pod in objects.things where pod.kind == "Pod" && pod.place.map(nodes.contains) != false
-    {
-      pod.parent = pod.place.map { "Node " + $0 }
-      panorama.things.append(pod)
+    var listed: Int = 0
+    for var pod in objects.cards where pod.kind == "Pod" {
+      let node: String? = pod.listing?.node
+      guard node.map(nodes.contains) != false else { continue }
+      // The holder names the node, and labels are the other scene's subject.
+      pod.facts.removeAll { $0.label.isEmpty }
+      overview.add(pod, in: node.map { "Node " + $0 })
       listed += 1
     }
-    if listed < census.total { panorama.omitted["Pod"] = census.total - listed }
+    if listed < census.total { overview.omitted["Pod"] = census.total - listed }
   }
 
-  private mutating func add(_ parts: [ComponentStatus], to parent: String, on machine: String?) {
+  /// Adds a card with only its tags and its problems.
+  private mutating func add(_ full: Card, in holder: String?) {
+    var card: Card = full
+    card.facts.removeAll { !$0.isTag && $0.tone != .mismatch }
+    overview.add(card, in: holder)
+  }
+
+  /// - Parameter machine: empty for components that run on no machine.
+  private mutating func add(_ parts: [ComponentStatus], to holder: String, on machine: String) {
     for part in parts {
-      let id = "Component " + part.name + (machine.map { "@" + $0 } ?? "")
-      var thing = Thing(id: id, kind: "Component", name: part.name)
-      thing.state = part.condition.text[language]
-      thing.health = part.condition.health
-      thing.parent = parent
-      panorama.things.append(thing)
-      components[id] = part.component
-      if let component = part.component { ids[component] = id }
+      var card: Card = illustrator.card(of: part, on: machine)
+      card.name = part.name
+      add(card, in: holder)
+      components[card.id] = part.component
+      if let component = part.component { ids[component] = card.id }
     }
   }
 
-  /// A machine, marked down if it is unplugged or cannot reach the others.
-  private func machine(_ name: String, kind: String) -> Thing {
-    var thing = Thing(id: kind + " " + name, kind: kind, name: name)
-    let fault: Text? = world.networkFault(of: name)
-    thing.state = fault?[language] ?? ""
-    thing.health = fault == nil ? .ok : .down
-    return thing
+  /// Adds a machine that is no node, and returns its ID.
+  private mutating func addHost(_ name: String) -> String {
+    var card: Card = illustrator.card(ofHostNamed: name)
+    card.health = card.health ?? .ok
+    add(card, in: nil)
+    return card.id
   }
 
   // MARK: Kubernetes
 
   private mutating func addCluster() {
-    var client = Thing(id: Self.clientID, kind: "Client", name: "kubectl")
+    var client: Card = illustrator.kubectlCard
     // `cutOff` lists the workstation under the empty name.
-    let isCutOff = world.faults.cutOff.contains("")
-    client.state = isCutOff ? ClusterStatus.cutOff[language] : ""
-    client.health = isCutOff ? .down : nil
-    var plane = Thing(
-      id: Self.controlPlaneID, kind: "ControlPlane", name: Text("control plane", "控制平面")[language])
-    if world.isManaged { plane.state = Text("run by the provider", "由云厂商管理")[language] }
+    if world.faults.cutOff.contains("") {
+      client.state = ClusterStatus.cutOff[illustrator.language]
+      client.health = .down
+    }
+    var plane: Card = illustrator.controlPlaneOutline
     if world.controlPlaneNodes.count > 1 {
-      plane.state = Text("behind a load balancer", "位于负载均衡器之后")[language]
+      plane.state = illustrator.say("behind a load balancer", "位于负载均衡器之后")
     }
     plane.health = world.faults.isDownOrHung(.apiServer) || !world.hasStore ? .down : .ok
-    panorama.things += [client, plane]
-    add(partsWithoutNode, to: plane.id, on: nil)
+    overview.cards += [client, plane]
+    add(partsWithoutNode, to: plane.id, on: "")
     let names = world.kubelets.names
     for name in names.prefix(Self.nodeLimit) { addNode(name) }
-    if names.count > Self.nodeLimit { panorama.omitted["Node"] = names.count - Self.nodeLimit }
+    if names.count > Self.nodeLimit { overview.omitted["Node"] = names.count - Self.nodeLimit }
   }
 
   /// The control plane components that are not static pods.
@@ -128,18 +129,18 @@ package struct ClusterScene {
   }
 
   private mutating func addNode(_ name: String) {
-    var node = machine(name, kind: "Node")
-    let record = world.api.store.get(Node.self, ObjectKey("", name))
-    let readiness = record?.readiness ?? Text("not registered", "未注册")[language]
-    node.state = node.state.isEmpty ? readiness : readiness + ", " + node.state
-    if node.health == .ok, readiness != "Ready" {
-      node.health = record == nil || readiness.hasPrefix("Ready") ? .pending : .down
+    var node: Card = illustrator.card(ofMachine: name)
+    if let record = world.api.store.get(Node.self, ObjectKey("", name)) {
+      node.listing = Card.Listing(record)
+    } else {
+      node.id = "Node " + name
+      node.note("", node.state, tone: .mismatch)
+      node.state = illustrator.say("not registered", "未注册")
+      node.health = node.health ?? .pending
     }
-    node.carried = record?.metadata.labels ?? StringMap()
-    if world.controlPlaneNodes.contains(name) { node.parent = Self.controlPlaneID }
-    panorama.things.append(node)
+    add(node, in: world.controlPlaneNodes.contains(name) ? Self.controlPlaneID : nil)
     add(status.controlPlane(on: name) + status.agents(on: name), to: node.id, on: name)
-    if let flanneld = panorama.things.last, flanneld.name == "flanneld" {
+    if let flanneld = overview.cards.last, flanneld.name == "flanneld" {
       ids[.flanneld(name)] = flanneld.id
     }
   }
@@ -152,10 +153,9 @@ package struct ClusterScene {
       names.insert(Place.workstationName, at: 0)
     }
     for name in names {
-      let host = machine(name, kind: "Host")
-      panorama.things.append(host)
-      add(status.processes(["dockerd"], on: name), to: host.id, on: name)
-      if let engine = world.dockers.first(where: { $0.host == name }) { add(engine, to: host.id) }
+      let host: String = addHost(name)
+      add(status.processes(["dockerd"], on: name), to: host, on: name)
+      if let engine = world.dockers.first(where: { $0.host == name }) { add(engine, to: host) }
     }
   }
 
@@ -165,29 +165,23 @@ package struct ClusterScene {
     let networks = engine.networks.filter { !$0.isPredefined }
     let id = { (network: String) in "Network " + network + "@" + engine.host }
     for network in networks {
-      var thing = Thing(id: id(network.name), kind: "Network", name: network.name)
-      thing.state = network.subnet
-      thing.parent = host
-      thing.created = network.created.unixMicroseconds / 1000
-      panorama.things.append(thing)
+      var card = Card("network", network.name, id: id(network.name), state: network.subnet)
+      card.listing = Card.Listing(created: network.created.unixMicroseconds / 1000)
+      add(card, in: host)
     }
     for container in engine.containers {
-      var thing = Thing(container)
+      var card: Card = illustrator.card(of: container, in: engine)
+      let labels: StringMap = container.createOptions.labels
+      card.listing = Card.Listing(
+        labels: labels, created: container.created.unixMicroseconds / 1000,
+        group: labels["com.docker.compose.project"])
       let joined = container.endpoints.map(\.network).filter { name in
         networks.contains { $0.name == name }
       }
-      thing.parent = joined.first.map(id) ?? host
-      panorama.ties += joined.dropFirst().map {
-        Panorama.Tie(kind: .cable, from: thing.id, to: id($0))
+      add(card, in: joined.first.map(id) ?? host)
+      overview.links += joined.dropFirst().map {
+        CardGraph.Link(from: card.id, to: id($0), kind: .joins)
       }
-      if container.state == .running, let check = container.health?.status {
-        thing.state += " (\(check.rawValue))"
-      }
-      thing.health = world.networkFault(of: engine.host) == nil ? container.condition : .down
-      thing.carried = container.createOptions.labels
-      thing.owner = container.createOptions.labels["com.docker.compose.project"]
-      thing.created = container.created.unixMicroseconds / 1000
-      panorama.things.append(thing)
     }
   }
 
@@ -197,35 +191,27 @@ package struct ClusterScene {
     guard let fabric = world.network?.fabric else { return }
     // Skip the switch between the machines, which runs no programs.
     for member in fabric.machines where world.isLaboratoryMachine(member.name) {
-      let host = machine(member.name, kind: "Host")
-      panorama.things.append(host)
-      add(status.processes(member.units.map(\.name), on: member.name), to: host.id, on: member.name)
+      let host: String = addHost(member.name)
+      add(status.processes(member.units.map(\.name), on: member.name), to: host, on: member.name)
       for space in fabric.spaces where space.machine == member.id && space.id != member.namespace {
-        if let name = space.netnsName {
-          let address: String = space.globalAddress?.description ?? ""
-          panorama.things.append(
-            Thing(
-              id: "netns " + space.name, kind: "netns", name: name, state: address, parent: host.id)
-          )
-          continue
-        }
-        var pod = Thing(id: "Pod " + space.name, kind: "Pod", name: space.name)
-        let condition = status.processes(["app"], on: space.name)[0].condition
-        let device = space.devices.compactMap { $0 }.first { $0.kind != .loopback }
-        let address = device?.addresses.first.map { "\($0.cidr)" } ?? ""
-        pod.state = condition == .running ? address : condition.text[language]
-        pod.health = condition.health
-        pod.parent = host.id
-        pod.place = member.name
-        panorama.things.append(pod)
+        add(card(of: space), in: host)
       }
     }
   }
-}
 
-extension Object where K == Node {
-  /// The STATUS column of `kubectl get nodes`.
-  fileprivate var readiness: String {
-    cells(.zero).first { $0.hasPrefix("Ready") || $0.hasPrefix("NotReady") } ?? "Unknown"
+  /// A named network namespace, or a laboratory's pod.
+  private func card(of space: NetworkNamespace) -> Card {
+    if let name = space.netnsName {
+      let address: String = space.globalAddress?.description ?? ""
+      return Card("netns", name, id: "netns " + space.name, state: address)
+    }
+    let condition: ComponentStatus.Condition = status.processes(["app"], on: space.name)[0]
+      .condition
+    let device: Device? = space.devices.compactMap { $0 }.first { $0.kind != .loopback }
+    let address: String = device?.addresses.first.map { "\($0.cidr)" } ?? ""
+    var pod = Card("Pod", space.name)
+    pod.state = condition == .running ? address : condition.text[illustrator.language]
+    pod.health = condition.health
+    return pod
   }
 }

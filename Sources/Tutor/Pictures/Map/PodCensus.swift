@@ -14,6 +14,8 @@ package struct PodCensus {
   /// By the UID of the controller.
   private(set) var ofController: [String: Int] = [:]
 
+  var isPartial: Bool { listed.count < total }
+
   package init(_ api: APIServer, limit: Int = Self.limit) {
     let table = api.store.tables[Catalog.pods]
     total = table.count

@@ -23,7 +23,7 @@ struct RequestLog {
     self.snapshot = snapshot
     sharedWorld = Shared(wrappedValue: world)
     components = scene.ids
-    shown = Set(scene.panorama.things.map(\.id))
+    shown = Set(scene.overview.cards.map(\.id))
   }
 
   /// The arrow for the latest event of any kind; empty if it involves nothing in the scene.
@@ -169,7 +169,8 @@ struct RequestLog {
     case .workstation: "Host " + Place.workstationName
     case .host(let name): (shown.contains("Host " + name) ? "Host " : "Node ") + name
     // A Docker container has no pod.
-    case .container(node: _, pod: "", name: let name): "Container " + name
+    case .container(node: let host, pod: "", name: _):
+      world.dockerContainer(at: place)?.cardID(on: host)
     case .container(node: let node, pod: let uid, name: _):
       world.kubelets[node]?.worker(uid).map { "Pod " + $0.pod.key.text }
     }

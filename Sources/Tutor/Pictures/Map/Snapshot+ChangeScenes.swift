@@ -73,17 +73,17 @@ extension Snapshot {
   {
     let number: Int = change.position.events - 1
     guard let store = store(at: change) else { return nil }
-    var api: APIServer = world.api
-    api.store = store
-    let census = PodCensus(api)
-    let objects = Panorama(objectsOf: api, census, language)
+    var illustrator = Illustrator(self, Focus())
+    illustrator.world = world.showing(store)
+    let census = PodCensus(illustrator.world.api)
+    let objects: Overview = illustrator.objectScene(census)
     guard present.machines.isAboutDocker == (isAboutDocker && objects.isIdle(census)) else {
       return nil
     }
     var cluster: ClusterScene = present.machines
     cluster.addPods(of: objects, census)
     return Scenes(
-      cluster: cluster.panorama, objects: objects,
+      cluster: cluster.overview, objects: objects,
       requests: RequestLog(self, in: world, cluster).arrows(ofEvent: number),
       machines: present.machines)
   }
@@ -103,7 +103,7 @@ extension Snapshot {
     case .object(let kind, let key) where world.api.store.get(kind, key) != nil:
       let scenes: Scenes = scenes(since: nil, isAboutDocker: false)
       // The page switches to the overview that has the subject.
-      return (scenes.cluster.things + scenes.objects.things).contains {
+      return (scenes.cluster.cards + scenes.objects.cards).contains {
         sceneNames(of: subject).contains($0.id)
       }
     default: return true

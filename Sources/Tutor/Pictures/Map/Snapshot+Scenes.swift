@@ -19,21 +19,21 @@ package enum SceneKind: String, Sendable, CaseIterable {
 /// The cluster scene, the objects scene, and the request arrows that are drawn on the cluster
 /// scene.
 package struct Scenes {
-  package let cluster: Panorama
-  package let objects: Panorama
+  package let cluster: Overview
+  package let objects: Overview
   package let requests: [Value]
   /// The cluster scene without the cluster's pods.
   package let machines: ClusterScene
 
-  package var thingCount: Int { cluster.things.count + objects.things.count }
+  package var cardCount: Int { cluster.cards.count + objects.cards.count }
 
   /// True if the machines, components and containers have stayed the same since `earlier`,
   /// including at each of the changes in between.
   package func keepsMachines(of earlier: Scenes, through changes: [VisibleChange]) -> Bool {
-    machines.panorama == earlier.machines.panorama
+    machines.overview == earlier.machines.overview
       && changes.allSatisfy { change in
         switch change.subject {
-        case .object(_, let key): !key.namespace.isEmpty && !Panorama.isSystem(key.namespace)
+        case .object(_, let key): !key.namespace.isEmpty && !key.namespace.isSystemNamespace
         case .packet, .image, .layer, .volume: true
         case .container, .dockerNetwork, .component, .machine: false
         }
@@ -47,14 +47,15 @@ extension Snapshot {
   ///
   /// - Parameter earlier: Nil at the start, or if the preceding events are hidden from the learner.
   package func scenes(since earlier: Snapshot?, isAboutDocker: Bool) -> Scenes {
+    let illustrator = Illustrator(self, Focus())
     let census = PodCensus(world.api)
-    let objects = Panorama(objectsOf: world.api, census, language)
+    let objects = illustrator.objectScene(census)
     let machines = ClusterScene(
-      world, language, isAboutDocker: isAboutDocker && objects.isIdle(census))
+      illustrator, isAboutDocker: isAboutDocker && objects.isIdle(census))
     var cluster: ClusterScene = machines
     cluster.addPods(of: objects, census)
     return Scenes(
-      cluster: cluster.panorama, objects: objects, requests: requests(since: earlier, in: cluster),
+      cluster: cluster.overview, objects: objects, requests: requests(since: earlier, in: cluster),
       machines: machines)
   }
 
@@ -66,7 +67,7 @@ extension Snapshot {
     let start = earlier.eventCount
     if start == eventCount, typed.count > earlier.typed.count, let line = typed.last,
       line.contains("kubectl") || line.hasPrefix("k ") || line.contains("docker"),
-      scene.panorama.omitted.isEmpty, world.reader == nil
+      scene.overview.omitted.isEmpty, world.reader == nil
     {
       // A read-only line ran in a copy of the world and left no events, so run it again in a new
       // copy to collect its requests.
@@ -104,7 +105,7 @@ extension Snapshot {
     if world.isLaboratory { return .packet }
     let hasWorkloads = Catalog.workloadKinds.contains { kind in
       world.api.store.tables[kind].records.contains {
-        !Panorama.isSystem($0.namespace) && $0.key != ObjectKey("default", "kubernetes")
+        !$0.namespace.isSystemNamespace && $0.key != ObjectKey("default", "kubernetes")
       }
     }
     if hasWorkloads { return .objects }
@@ -112,10 +113,10 @@ extension Snapshot {
   }
 }
 
-extension Panorama {
+extension Overview {
   /// True for an objects scene that contains only system objects.
   func isIdle(_ census: PodCensus) -> Bool {
-    census.listed.count == census.total && things.allSatisfy(\.isSystem)
+    !census.isPartial && cards.allSatisfy(\.isSystem)
   }
 }
 

@@ -45,7 +45,7 @@ def check_requests(frame):
 
 def check_changes(frame, before):
     born, born_before = (
-        {thing["id"]: thing.get("created") for scene in ("cluster", "objects") for thing in it[scene]["things"]}
+        {thing["id"]: thing.get("created") for scene in ("cluster", "objects") for thing in it[scene]["cards"]}
         for it in (frame, before)
     )
     youngest = max(filter(None, born_before.values()), default=0)

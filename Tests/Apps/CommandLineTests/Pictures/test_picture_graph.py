@@ -49,10 +49,10 @@ def test_a_stuck_rollout_is_not_healthy_and_its_pod_gets_no_traffic(draw):
     draw(*WEB, "kubectl set image deploy/web nginx=nginx:nosuch")
     for seconds, health in (5, "pending"), (620, "down"):
         cards, links, frame = draw(f"sleep {seconds}", "picture deploy/web svc/web")
-        things = {thing["id"]: thing for thing in frame["objects"]["things"]}
+        things = {thing["id"]: thing for thing in frame["objects"]["cards"]}
         assert cards["Deployment default/web"]["health"] == things["Deployment default/web"]["health"] == health
         assert kinds(links, SERVICE) == ["selects"] * 3
-        assert sorted(kinds(frame["objects"]["ties"], SERVICE)) == ["leads", "leads", "selects"]
+        assert sorted(kinds(frame["objects"]["links"], SERVICE)) == ["selects", "sends", "sends"]
 
 
 def test_only_the_requests_of_the_last_line_are_counted(draw):

@@ -40,7 +40,7 @@ class Client:
 
     def pods(self, number):
         self.summaries(number)
-        things = json.load(self.get(f"frames/{number}"))["objects"]["things"]
+        things = json.load(self.get(f"frames/{number}"))["objects"]["cards"]
         return {thing["name"]: thing["id"] for thing in things if thing["kind"] == "Pod"}
 
     def connect(self, data=""):

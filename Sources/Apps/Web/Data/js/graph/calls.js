@@ -16,7 +16,7 @@ export class CallLayer {
    * @param {GraphSize} layout
    */
   show(frame, boxes, layout) {
-    const things = byID(frame.cluster.things);
+    const things = byID(frame.cluster.cards);
     const thing = (/** @type {string} */ id) => things.get(id) || { name: id, parent: "" };
     const anchor = (/** @type {string} */ id) => (boxes.has(id) ? id : thing(id).parent || "");
     // Calls to Docker's API say less than the command that made them.

@@ -95,9 +95,9 @@ export class CardLayer {
     const mark = card.mark && !isEvident ? markName(card.mark) : "";
     setText(badge, hits && hits < matches.length ? tr(`${hits} matching`, `${hits} 个匹配`) : mark);
     const attributes = {
-      "data-id": (card.thing || card).id,
+      "data-id": card.id,
       [isButton(card) ? "aria-description" : "aria-label"]: describe(card, bands.cards, links, hits > 0, !isButton(card)),
-      "aria-pressed": isSelectable(card) ? (card.thing || card).id === this.context.selected() : null,
+      "aria-pressed": isSelectable(card) ? card.id === this.context.selected() : null,
       title: card.name,
     };
     fillElement(face, attributes, []);

@@ -78,7 +78,7 @@ export function drawFace(card) {
 
 /** @param {GraphCard} card Compose puts its project's name before a service's. */
 function appName({ name = "", thing }) {
-  const labels = (thing && thing.carried) || {};
+  const labels = (thing && thing.labels) || {};
   return labels["com.docker.compose.service"] || name.split(":")[0];
 }
 

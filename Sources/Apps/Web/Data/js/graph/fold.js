@@ -60,7 +60,7 @@ export function groupHistory(graph) {
 
 /** @param {GraphCard} card */
 function workload({ thing }) {
-  return ((thing && thing.owner) || "").replace(/^.*[/ ]/, "");
+  return thing?.group || "";
 }
 
 /**

@@ -1,4 +1,4 @@
-import { sceneCardID, sceneThings } from "../scene/folding.js";
+import { sceneThings } from "../scene/folding.js";
 import { SceneSubject, asksForPicture } from "../scene/subject.js";
 import { byID, isImage, makeGraph } from "./model.js";
 import { viewGraph } from "./views.js";
@@ -20,7 +20,7 @@ export function markedGraph(frame, previous, view) {
   const isRewind = /^\s*rewind\b/.test(frame.input);
   const before = isSetup || isRewind || asksForPicture(frame) ? null : previous;
   if (before) {
-    const things = (/** @type {Frame} */ it) => (view === "focus" ? sceneThings(it) : byID(it[view].things));
+    const things = (/** @type {Frame} */ it) => (view === "focus" ? sceneThings(it) : byID(it[view].cards));
     graph = compare(graph, viewGraph(before, view), things(frame), things(before), new Set(frame.created));
   }
   if (view === "focus") return graph;
@@ -59,7 +59,7 @@ function compare(graph, before, exists, existed, created) {
     const { id, icon } = card;
     const [old, thing, oldThing] = [then.get(id), exists.get(id), existed.get(id)];
     if (isGone(id)) card.mark = "removed";
-    else if (created.has(thing ? sceneCardID(thing) : id) && (thing ? !oldThing || thing.created !== oldThing.created : !old)) {
+    else if (created.has(id) && (thing ? !oldThing || thing.created !== oldThing.created : !old)) {
       card.mark = "new";
     } else if (old && old.icon === icon) markValues(card, old);
     else if (thing && oldThing && thing.state !== oldThing.state && card.state === thing.state) {
@@ -102,8 +102,8 @@ function topic(fact) {
  */
 function markValues(card, old) {
   const labels = (/** @type {GraphCard} */ { thing }) =>
-    Object.entries((thing && thing.carried) || {}).map((pair) => pair.join("="));
-  const place = (/** @type {GraphCard} */ { thing }) => thing && thing.place;
+    Object.entries((thing && thing.labels) || {}).map((pair) => pair.join("="));
+  const place = (/** @type {GraphCard} */ { thing }) => thing && thing.node;
   const isKnown = Boolean(card.thing && old.thing);
   const hasMoved = isKnown && place(card) !== place(old);
   const added = labels(card).filter((text) => isKnown && !labels(old).includes(text));

@@ -84,10 +84,10 @@ export class GraphScene {
   }
 
   /** @param {GraphCard} card */
-  activate({ id, thing, members, unfolds }) {
+  activate({ id, members, unfolds }) {
     if (members) this.panel.toggle(id);
     else if (unfolds) this.scope.all.click();
-    else this.context.select(thing ? thing.id : id);
+    else this.context.select(id);
   }
 
   /** @param {boolean} isNew Whether the frame has changed. */

@@ -32,13 +32,13 @@ export class Scope {
 
   /** @param {Frame} frame Changes whenever the user asks for other cards. */
   key(frame) {
-    const matches = this.view === "focus" ? [] : frame[this.view].things.map((thing) => this.context.matches(thing));
+    const matches = this.view === "focus" ? [] : frame[this.view].cards.map((thing) => this.context.matches(thing));
     return `${this.showsAll} ${this.showsSystem} ${matches.join("")}`;
   }
 
   /** @param {Frame} frame A selector unfolds an overview, as the button does. */
   unfolds(frame) {
-    return this.showsAll || (this.view !== "focus" && frame[this.view].things.some((it) => this.context.matches(it) !== null));
+    return this.showsAll || (this.view !== "focus" && frame[this.view].cards.some((it) => this.context.matches(it) !== null));
   }
 
   /**
@@ -51,10 +51,10 @@ export class Scope {
     const unfolds = this.unfolds(frame);
     const framed = new Set(frame.isFramed ? sceneCards(frame.picture).map(({ id }) => id) : []);
     const shown = graph.cards.filter(({ id, thing, isMarked, cause }) => {
-      if (!thing || isMarked || cause || (thing.system && this.showsSystem)) return true;
+      if (!thing || isMarked || cause || (thing.isSystem && this.showsSystem)) return true;
       if (aside.has(id) && !unfolds) return false;
-      if (!thing.system || framed.has(id) || this.context.matches(thing)) return true;
-      return this.view === "cluster" && (thing.kind !== "Pod" || thing.health === "down");
+      if (!thing.isSystem || framed.has(id) || this.context.matches(thing)) return true;
+      return this.view === "cluster" && (thing.icon !== "Pod" || thing.health === "down");
     });
     const ids = new Set(shown.map(({ id }) => id));
     // An object whose owner is left out stands on its own.
@@ -72,10 +72,10 @@ export class Scope {
    * @param {Frame} frame
    */
   draw(graph, frame) {
-    const { things = [], omitted = {} } = this.view === "focus" ? /** @type {Partial<Panorama>} */ ({}) : frame[this.view];
+    const { cards: things = [], omitted = {} } = this.view === "focus" ? /** @type {Partial<Overview>} */ ({}) : frame[this.view];
     const aside = this.folding ? this.folding.choose(frame) : new Set();
-    const folded = things.filter(({ id, system }) => aside.has(id) && !system).length;
-    const system = things.filter((thing) => thing.system).length;
+    const folded = things.filter(({ id, isSystem }) => aside.has(id) && !isSystem).length;
+    const system = things.filter((thing) => thing.isSystem).length;
     this.all.hidden = !folded && !this.showsAll;
     this.all.setAttribute("aria-pressed", String(this.showsAll));
     setText(this.all, tr("Show all", "显示全部") + (folded ? ` (+${folded})` : ""));

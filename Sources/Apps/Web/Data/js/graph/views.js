@@ -1,15 +1,10 @@
 import { tr } from "../base.js";
-import { sceneByCard, sceneCauses, sceneThings } from "../scene/folding.js";
+import { sceneCauses, sceneThings } from "../scene/folding.js";
 import { bandOf } from "./bands.js";
 import { byID, makeGraph } from "./model.js";
-import { countName } from "./words.js";
 
 /** With more nodes than this, their components are drawn only when they are down. */
 const DETAILED_NODES = 12;
-/** Labels that controllers add, which say no more than the name does. */
-const GENERATED = /^(pod-template-|controller-(uid|revision-hash)=|(batch|statefulset|apps)\.kubernetes\.io\/)/;
-/** @type {Record<Tie["kind"], GraphLink["kind"]>} */
-const TIE_KINDS = { selects: "selects", leads: "sends", cable: "joins", uses: "uses", scales: "scales" };
 
 /**
  * What a view has of a frame, before anything is marked or folded.
@@ -19,31 +14,25 @@ const TIE_KINDS = { selects: "selects", leads: "sends", cable: "joins", uses: "u
  */
 export function viewGraph(frame, view) {
   if (view === "focus") return focusGraph(frame);
-  const { things, ties = [], omitted = {} } = frame[view];
-  const causes = new Map(sceneCauses(frame.picture, sceneByCard(things)));
-  // A new thing comes last, where it displaces nothing.
-  const age = (/** @type {Thing} */ { kind, created }) => (kind === "Node" ? 0 : created || 0);
-  const cards = [...things].sort((a, b) => age(a) - age(b)).map((thing) => {
-    const card = thingCard(thing, view);
-    if (omitted.Pod && thing.pods) card.facts.push({ text: countName(thing.pods, "Pod") });
-    return Object.assign(card, { cause: causes.get(thing.id) });
-  });
+  const { cards: things, links = [] } = frame[view];
   const known = byID(things);
-  /** @type {GraphLink[]} */
-  const links = ties.map(({ kind, from, to }) => {
-    const isClaim = kind === "uses" && (known.get(to) || { kind }).kind === "PersistentVolumeClaim";
-    const isRule = kind === "leads" && (known.get(to) || { kind }).kind === "Service";
-    return { from, to, kind: isRule ? "routes" : isClaim ? "mounts" : TIE_KINDS[kind] };
-  });
-  if (view === "cluster") return makeGraph(nest(cards, known), links);
-  for (const card of cards) {
-    const { id, kind, parent } = card.thing;
-    if (!parent) continue;
-    // A Gateway does not own the routes that attach to it.
-    if (kind === "HTTPRoute") links.push({ from: parent, to: id, kind: "routes" });
-    else card.parent = parent;
-  }
-  return makeGraph(cards, links);
+  const causes = new Map(sceneCauses(frame.picture, known));
+  // A new thing comes last, where it displaces nothing.
+  const age = (/** @type {Thing} */ { created }) => created || 0;
+  const cards = [...things]
+    .sort((a, b) => age(a) - age(b))
+    .map((thing) => ({ ...graphCard(thing, thing.parent), thing, cause: causes.get(thing.id) }));
+  return makeGraph(view === "cluster" ? nest(cards, known) : cards, links);
+}
+
+/**
+ * @param {Card} card
+ * @param {string} [parent]
+ * @returns {GraphCard}
+ */
+function graphCard(card, parent = "") {
+  const { id, facts = [], icon = id.split(" ")[0] } = card;
+  return { ...card, icon, facts, kind: card.kind || placeKind(icon), parent };
 }
 
 /** @param {Frame} frame */
@@ -54,17 +43,13 @@ function focusGraph(frame) {
   const flatten = (cards, holder) => {
     const containers = holder && holder.icon === "Pod" ? cards.filter(({ icon }) => icon === "Container") : [];
     return cards.flatMap((card) => {
-      const { id, parts = [], facts = [], icon = id.split(" ")[0] } = card;
-      const fields = {
-        icon,
-        facts,
-        kind: card.kind || placeKind(icon),
-        parent: holder ? holder.id : "",
+      const { id, parts = [] } = card;
+      const own = {
+        ...graphCard(card, holder?.id),
         thing: things.get(id),
         isCreated: created.has(id),
         number: containers.length > 1 ? containers.indexOf(card) + 1 : 0,
       };
-      const own = { ...card, ...fields };
       return [{ ...own, tier: holder ? tierOf(own, holder) : undefined }, ...flatten(parts, card)];
     });
   };
@@ -101,41 +86,14 @@ function withAllPods(cards, { cluster, links }) {
     const source = links.find(({ to, count }) => to === card.id && !count);
     if (source && links.some(({ from, to }) => from === source.from && isOnNode(known.get(to)))) return [];
     const { parent, isBackdrop } = card;
-    const rest = cluster.things.filter((it) => it.kind === "Pod" && it.parent === parent && !it.system && !known.has(it.id));
-    return isOnNode(card) ? rest.map((thing) => ({ ...thingCard(thing, "focus"), parent, isBackdrop })) : card;
+    const rest = cluster.cards.filter((it) => it.icon === "Pod" && it.parent === parent && !it.isSystem && !known.has(it.id));
+    return isOnNode(card) ? rest.map((thing) => ({ ...graphCard(thing, parent), thing, isBackdrop })) : card;
   });
 }
 
 /** @param {string} kind */
 function placeKind(kind) {
   return new Map([["Node", tr("Node", "节点")], ["Host", tr("Host", "主机")], ["Network", tr("Network", "网络")]]).get(kind);
-}
-
-/**
- * @param {Thing} thing
- * @param {GraphView} view
- * @returns {GraphCard & {thing: Thing}}
- */
-function thingCard(thing, view) {
-  const { id, kind, name, state, namespace = "default", labels = "" } = thing;
-  /** @type {GraphFact[]} */
-  const facts = namespace && namespace !== "default" ? [{ label: "ns", text: namespace }] : [];
-  if (view === "objects" && thing.place) facts.push({ text: thing.place });
-  if (view === "objects" || kind === "Container") {
-    const texts = labels.split(kind === "Container" ? " " : /,(?![^(]*\))/).filter((text) => text && !GENERATED.test(text));
-    facts.push(...texts.map((text) => ({ text, isTag: true })));
-  }
-  return {
-    id,
-    icon: kind === "Client" ? "Terminal" : kind,
-    kind: ["Client", "ControlPlane", "Component"].includes(kind) ? "" : placeKind(kind) || kind,
-    name: kind === "ControlPlane" ? tr("Control plane", "控制平面") : name,
-    state,
-    health: thing.health,
-    facts,
-    parent: "",
-    thing,
-  };
 }
 
 /**
@@ -148,7 +106,7 @@ function nest(cards, things) {
   const nodes = cards.filter(({ icon }) => icon === "Node");
   const masters = nodes.filter(({ thing }) => thing.parent);
   for (const card of cards) {
-    const { kind, name, parent = "" } = card.thing;
+    const { icon: kind, name, parent = "" } = card.thing;
     const holder = things.get(parent);
     card.parent = holder && kind !== "Node" ? parent : kind === "Pod" ? "Unscheduled" : "";
     card.tier = ["Node", "Pod", "Container", "Network", "Host"].indexOf(kind) + 1;
@@ -156,9 +114,7 @@ function nest(cards, things) {
       card.state = tr(`on ${masters[0].name}`, `位于 ${masters[0].name}`);
     }
     if (kind !== "Component" || !holder) continue;
-    if (holder.parent && /apiserver|etcd|scheduler|manager/.test(name)) {
-      if (masters.length === 1) card.parent = holder.parent;
-    } else if (holder.kind !== "ControlPlane" && card.health === "ok") card.state = "";
+    if (holder.parent && masters.length === 1 && /apiserver|etcd|scheduler|manager/.test(name)) card.parent = holder.parent;
     if (name.includes("apiserver") && masters.length < 2) card.tier = 1;
   }
   const crowded = byID(nodes.length > DETAILED_NODES ? nodes : []);

@@ -66,7 +66,7 @@ export class PacketLayout {
     /** @type {Map<string, string>} The device that stands for each namespace. */
     this.homes = new Map();
     /** @type {Map<string, string>} */
-    this.peers = new Map(network.ties.map((tie) => [tie.from, tie.to]));
+    this.peers = new Map(network.links.map(({ from, to }) => [from, to]));
     /** @type {Map<string, string[]>} By the ID of a machine or a namespace. */
     this.rules = new Map(showsRules ? network.routing.map(({ host, rules }) => [host, rules.flatMap((it) => it.match(RULE_LINE) || [])]) : []);
     /** @type {{text: string, x: number, y: number}[]} The rules that are drawn. */
@@ -159,7 +159,7 @@ export class PacketLayout {
   plan(thing) {
     const grid = PACKET_GRID;
     const children = this.children(thing.id);
-    const guests = children.filter((child) => ["Pod", "Container", "netns"].includes(child.kind));
+    const guests = children.filter((child) => ["Pod", "Container", "netns"].includes(child.icon));
     const uplink = children.find((child) => child.name === "eth0" && !guests.includes(child));
     /** @type {PacketMachine} */
     const machine = { thing, columns: [], others: [], uplink, width: 0 };
@@ -224,14 +224,14 @@ export class PacketLayout {
   }
 
   /**
-   * @param {Thing} thing
+   * @param {Omit<Thing, "icon">} thing
    * @param {number} x
    * @param {number} y
    * @param {number} width
    * @param {number} height
    */
   addDevice(thing, x, y, width, height) {
-    const { id, kind, name, addresses = [], isDown, isLoose } = thing;
+    const { id, kind = "", name, addresses = [], isDown, isLoose } = thing;
     const box = { id, kind, name, detail: addresses.join(" "), isDown, isLoose, x, y, width, height };
     this.devices.set(id, box);
     return box;
@@ -339,7 +339,7 @@ export class PacketLayout {
     if (port && bar) this.connect(port, bar);
     else if (port && !port.isLoose) toStack(port);
     if (!guest) return;
-    const { id, kind, name } = guest;
+    const { id, icon: kind, name } = guest;
     const y = top + grid.guestY;
     const isContinued = index > 0 && machine.columns[index - 1].guest === guest;
     if (isContinued) this.areas[this.areas.length - 1].width += grid.column;

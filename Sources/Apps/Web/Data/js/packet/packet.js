@@ -161,14 +161,14 @@ export class PacketScene {
    */
   markSelection(frame) {
     if (!this.diagram) return;
-    const subjects = frame.change ? new SceneSubject(frame.cluster.things).find(frame.change) : [];
+    const subjects = frame.change ? new SceneSubject(frame.cluster.cards).find(frame.change) : [];
     for (const [box, element] of this.diagram.areas) {
       const own = this.diagram.layout.things.get(box.id);
       element.classList.toggle("matched", Boolean(own && this.context.matches(own)));
       const kinds = box.kind === "machine" ? ["Node", "Host"] : [box.kind];
-      const thing = frame.cluster.things.find(
+      const thing = frame.cluster.cards.find(
         (other) =>
-          kinds.includes(other.kind) &&
+          kinds.includes(other.icon) &&
           box.name === (other.namespace ? `${other.namespace}/${other.name}` : other.name)
       );
       element.classList.toggle("is-subject", Boolean(thing && subjects.includes(thing.id)));

@@ -1,21 +1,12 @@
+import { byID } from "../graph/model.js";
 import { SceneSubject } from "./subject.js";
 
-/** @param {Thing} thing A Docker container's card has its name and its host. */
-export function sceneCardID({ id, kind, name, parent = "" }) {
-  return kind === "Container" ? `Container ${name}@${parent.replace(/^.*[ @]/, "")}` : id;
-}
-
-/** @param {Thing[]} things Returns them by the IDs of their cards. */
-export function sceneByCard(things) {
-  return new Map(things.map((thing) => [sceneCardID(thing), thing]));
-}
-
 /**
- * The things of a frame's cluster and objects scenes, by the IDs of their cards.
+ * The cards of a frame's cluster and objects scenes, by ID.
  * @param {Frame} frame
  */
 export function sceneThings({ cluster, objects }) {
-  return sceneByCard([...cluster.things, ...objects.things]);
+  return byID([...cluster.cards, ...objects.cards]);
 }
 
 /**
@@ -56,20 +47,20 @@ export class SceneFolding {
    * @returns {Set<string>} The IDs to fold.
    */
   choose(frame) {
-    const { things, ties = [] } = frame[this.name];
-    const byID = new Map(things.map((thing) => [thing.id, thing]));
+    const { cards: things, links = [] } = frame[this.name];
+    const known = byID(things);
     const lineage = (/** @type {string} */ id) => {
       const ids = [];
-      for (let it = byID.get(id); it && ids.length < 8; it = byID.get(it.parent || "")) ids.push(it.id);
+      for (let it = known.get(id); it && ids.length < 8; it = known.get(it.parent || "")) ids.push(it.id);
       return ids;
     };
     const finder = new SceneSubject(things);
     const changes = frame.change ? [frame.change] : frame.changes || [];
     const changed = changes.flatMap((change) => finder.find(change));
-    const isCrowded = this.name === "objects" && frame.change && things.filter(({ system }) => !system).length > 16;
+    const isCrowded = this.name === "objects" && frame.change && things.filter(({ isSystem }) => !isSystem).length > 16;
     const framed = new Set(frame.isFramed || isCrowded ? sceneCards(frame.picture).map(({ id }) => id) : []);
-    const named = [...sceneByCard(things)].filter(([id]) => framed.has(id)).map(([, { id }]) => id);
-    const selected = ties.filter(({ kind, from }) => kind === "selects" && framed.has(from)).map(({ to }) => to);
+    const named = [...known.keys()].filter((id) => framed.has(id));
+    const selected = links.filter(({ kind, from }) => kind === "selects" && framed.has(from)).map(({ to }) => to);
     const kept = new Set([...named, ...selected, ...changed].flatMap(lineage));
 
     const hosts = new Set(things.filter(({ name }) => name === "dockerd").map(({ parent }) => parent));
@@ -78,15 +69,15 @@ export class SceneFolding {
     // Docker's subjects fall back to dockerd, so one that the scene lacks is a Kubernetes object.
     if (changes.some((change) => finder.find(change).length === 0)) sides.add(false);
     if (sides.size === 1) this.isAboutDocker = sides.has(true);
-    const hasBoth = hosts.size > 0 && things.some(({ kind }) => kind === "Node");
+    const hasBoth = hosts.size > 0 && things.some(({ icon }) => icon === "Node");
     const isOtherSide = (/** @type {Thing} */ { id }) =>
       hasBoth && sides.size < 2 && isDocker(id) !== this.isAboutDocker;
     // The control plane, the nodes and the components are the background of what is framed.
-    const isOutside = (/** @type {Thing} */ { id, kind, parent = "" }) =>
+    const isOutside = (/** @type {Thing} */ { id, icon, parent = "" }) =>
       named.length > 0 &&
-      (kind === "Component"
+      (icon === "Component"
         ? isDocker(id) && !kept.has(parent)
-        : !["Client", "ControlPlane", "Node"].includes(kind));
+        : !["Terminal", "ControlPlane", "Node"].includes(icon));
     const folded = things.filter((thing) => !kept.has(thing.id) && (isOtherSide(thing) || isOutside(thing)));
     return new Set(folded.map(({ id }) => id));
   }

@@ -6,11 +6,7 @@ export class SceneSubject {
     this.ids = new Map();
     for (const thing of things) {
       const names = [thing.id];
-      if (thing.kind === "Component" || thing.kind === "Container") {
-        // The parent is "Host HOST" or "Network NAME@HOST".
-        const host = (thing.parent || "").replace(/^.*[ @]/, "");
-        names.push(`${thing.kind} ${thing.name}`, `${thing.kind} ${thing.name}@${host}`);
-      }
+      if (thing.icon === "Component" || thing.icon === "Container") names.push(`${thing.icon} ${thing.name}`);
       for (const name of new Set(names)) this.ids.set(name, [...(this.ids.get(name) || []), thing.id]);
     }
   }

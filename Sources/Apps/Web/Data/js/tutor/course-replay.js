@@ -137,9 +137,9 @@ export class CourseReplay {
 
 /** @param {ReplayStop} stop A card is a button if the cluster lists it, so only the nodes are listed. */
 function replayFrame({ picture, links }) {
-  const things = picture.filter(({ icon }) => icon === "Node").map(({ id, name, state }) => ({ id, name, state, kind: "Node" }));
-  const objects = /** @type {Panorama} */ ({ things: [], ties: [] });
-  return /** @type {Frame} */ ({ picture, links, cluster: { ...objects, things }, objects });
+  const cards = picture.filter(({ icon }) => icon === "Node");
+  const objects = /** @type {Overview} */ ({ cards: [], links: [] });
+  return /** @type {Frame} */ ({ picture, links, cluster: { ...objects, cards }, objects });
 }
 
 /**

@@ -41,7 +41,7 @@ export class TextFigures {
     const hasChanged = !this.frame || JSON.stringify(this.frame.picture) !== JSON.stringify(frame.picture);
     this.frame = frame;
     this.page.panes.classList.toggle("is-blank", frame.isBlank === true);
-    this.things = byID(frame.isBlank ? [] : [...frame.cluster.things, ...frame.objects.things]);
+    this.things = byID(frame.isBlank ? [] : [...frame.cluster.cards, ...frame.objects.cards]);
     const turn = this.page.log.latest();
     if (turn) markNames(turn, [...this.things.values()]);
     this.offerLinks();

@@ -9,7 +9,7 @@ import { appHue, kindIcon, splitHash } from "../icons.js";
  * @param {Thing[]} things
  */
 export function markNames(turn, things) {
-  const named = groupBy(things.filter(({ kind }) => kind === "Node" || APP_KINDS.test(kind)), ({ name }) => name);
+  const named = groupBy(things.filter(({ icon }) => icon === "Node" || APP_KINDS.test(icon)), ({ name }) => name);
   for (const passage of turn.querySelectorAll(":is(.prose-change, .prose-paragraph) > span:last-child, .why-text")) {
     // In the model's sentences, a word after a kind is a name. In a lesson's, it may be a verb.
     const isGenerated = !passage.closest(".prose-paragraph");
@@ -62,7 +62,7 @@ function markCode(code, place, named) {
  */
 function identify(things, kinds) {
   const isUnique = (/** @type {Thing} */ { name }) => things.length === 1 && (splitHash(name)[1] !== "" || /-\d+$/.test(name));
-  return things.find(({ kind }) => kinds.some((word) => word.toLowerCase() === kind.toLowerCase())) || things.find(isUnique);
+  return things.find(({ icon }) => kinds.some((word) => word.toLowerCase() === icon.toLowerCase())) || things.find(isUnique);
 }
 
 /**
@@ -70,9 +70,9 @@ function identify(things, kinds) {
  * @param {Thing} thing
  * @param {boolean} hasIcon
  */
-function decorate(element, { kind, name }, hasIcon) {
+function decorate(element, { icon, name }, hasIcon) {
   element.classList.add("prose-name");
-  if (APP_KINDS.test(kind)) element.style.setProperty("--hue", String(appHue(name)));
-  if (hasIcon) element.prepend(kindIcon(kind));
+  if (APP_KINDS.test(icon)) element.style.setProperty("--hue", String(appHue(name)));
+  if (hasIcon) element.prepend(kindIcon(icon));
   return element;
 }

@@ -16,8 +16,8 @@ interface FrameSummary {
 interface Frame extends FrameSummary {
   prompt: string;
   language: PageLanguage;
-  cluster: Panorama;
-  objects: Panorama;
+  cluster: Overview;
+  objects: Overview;
   /** The API requests of this frame's input, in order. The last one is current. */
   requests: {
     from: string;
@@ -30,32 +30,6 @@ interface Frame extends FrameSummary {
     /** The id of etcd, if the event wrote to it. */
     store?: string;
   }[];
-}
-
-interface Panorama {
-  things: Thing[];
-  ties: Tie[];
-}
-
-interface Thing {
-  id: string;
-  kind: string;
-  name: string;
-  namespace?: string;
-  state?: string;
-  health?: "ok" | "pending" | "down";
-  /** What contains it in the cluster scene, and what owns it in the objects scene. */
-  parent?: string;
-  /** The node that it runs on. */
-  place?: string;
-  /** The workload that a pod is grouped under. */
-  owner?: string;
-}
-
-interface Tie {
-  kind: "selects" | "leads" | "cable" | "uses" | "scales";
-  from: string;
-  to: string;
 }
 
 /** Plain text. */

@@ -1,34 +1,39 @@
 // The fields of a frame that types/base.d.ts leaves out. ViewFrame.swift produces them.
 //
 // The cluster scene:
-//   Client "Client kubectl" and ControlPlane "ControlPlane" are absent where there is no cluster.
+//   "Client kubectl" and "ControlPlane" are absent where there is no cluster.
 //   The ControlPlane holds Components (hidden or managed), Nodes (static pods), or both.
 //   A Node holds Components and Pods. A Pod without a parent is unscheduled.
 //   A Host holds Components, Networks and Containers, or Pods in the flannel laboratory.
-//   A Network holds Containers; a "cable" tie joins a Container to each further Network.
+//   A Network holds Containers; a "joins" link leads from a Container to each further Network.
 // The objects scene:
-//   "leads": Ingress or HTTPRoute to Service, and Service to a Pod that is a ready endpoint.
-//   "selects": Service to any other Pod that it selects, and NetworkPolicy to Pod.
-//   "uses": Pod to ConfigMap, Secret, PersistentVolumeClaim or ServiceAccount; claim to
-//   PersistentVolume; RoleBinding to Role or ServiceAccount. "scales": autoscaler to workload.
-//   Both ends of a tie are always listed; an object that does not exist has the health "down".
+//   A Service "sends" to a Pod that is a ready endpoint, and "selects" any other that it matches.
+//   Both ends of a link are always listed; an object that does not exist has the health "down".
 
-interface Thing {
-  /** A selector, an Ingress's hosts, or a container's image and ports. */
-  labels?: string;
-  /** All labels. */
-  carried?: Record<string, string>;
+/** A selection of cards. Overview.swift produces it. */
+interface Overview {
+  cards: Thing[];
+  links: Link[];
+  /** By kind, the number of cards that are counted and not listed. */
+  omitted?: Record<string, number>;
+}
+
+/** A card as an overview lists it, without parts. */
+interface Thing extends Card {
+  name: string;
+  icon: string;
+  /** What contains it in the cluster scene, and what owns it in the objects scene. */
+  parent?: string;
+  namespace?: string;
+  labels?: Record<string, string>;
   /** Unix milliseconds. */
   created?: number;
   /** True in a namespace of Kubernetes itself or of an add-on. */
-  system?: boolean;
-  /** The number of pods on a Node or of a controller, including unlisted ones. */
-  pods?: number;
-}
-
-interface Panorama {
-  /** By kind, the number of things that are counted and not listed. */
-  omitted?: Record<string, number>;
+  isSystem?: boolean;
+  /** The node that a pod runs on. */
+  node?: string;
+  /** The workload or Compose project that it is grouped under. */
+  group?: string;
 }
 
 interface Frame {
@@ -78,14 +83,14 @@ interface Frame {
   lacksPacket?: boolean;
 }
 
-/** One thing in the Focus scene. Card.swift produces it and leaves out empty fields. */
+/** One thing in a scene. Card.swift produces it and leaves out empty fields. */
 interface Card {
-  /** As in the other scenes, if they have the thing. Unique in the picture, including parts. */
+  /** The same in every scene. Unique in a scene, including parts. */
   id: string;
   kind?: string;
   name?: string;
   state?: string;
-  health?: Thing["health"];
+  health?: "ok" | "pending" | "down";
   facts?: CardFact[];
   /** What is inside it, in order: a pod's containers, the pods of a node or an owner, an image's layers. */
   parts?: Card[];
@@ -118,7 +123,7 @@ interface Journey {
 interface Link {
   from: string;
   to: string;
-  kind: "selects" | "mounts" | "uses" | "routes" | "sends" | "blocked";
+  kind: "selects" | "mounts" | "uses" | "routes" | "sends" | "blocked" | "scales" | "joins";
   label?: string;
   /** The number of real requests that took the link, or were stopped on it. */
   count?: number;

@@ -13,7 +13,7 @@ interface GraphCard extends Omit<Card, "parts"> {
   facts: GraphFact[];
   /** The ID of the card that it is inside of, or the empty string. */
   parent: string;
-  /** What the inspector shows for it. */
+  /** The same card as an overview lists it. */
   thing?: Thing;
   /** Its band inside its holder, or in the Cluster view. */
   tier?: number;
@@ -30,7 +30,7 @@ interface GraphCard extends Omit<Card, "parts"> {
 }
 
 interface GraphLink extends Omit<Link, "kind"> {
-  kind: Link["kind"] | "scales" | "joins" | "calls";
+  kind: Link["kind"] | "calls";
   /** False if no link of the picture has more than one request. */
   showsCount?: boolean;
 }

@@ -19,7 +19,7 @@ interface PacketSceneData {
  */
 interface PacketNetwork {
   things: Thing[];
-  ties: Tie[];
+  links: Link[];
   /** The machines that are drawn as the wire between the others. */
   switches: string[];
   /** How many pods and containers are not shown. */

@@ -103,7 +103,7 @@ export class ViewerInspector {
     this.id = id;
     if (id === null) return;
     if (thing) {
-      setText(this.kind, thing.kind);
+      setText(this.kind, thing.kind || thing.icon);
       setText(this.name, thing.namespace ? `${thing.namespace}/${thing.name}` : thing.name);
     } else if (this.details === "loading") {
       setText(this.kind, "");

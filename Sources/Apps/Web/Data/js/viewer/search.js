@@ -59,7 +59,7 @@ export class SelectorBox {
    */
   matches(thing) {
     if (!this.selector) return null;
-    return thing.carried ? this.selector.matches(thing.carried) : false;
+    return thing.labels ? this.selector.matches(thing.labels) : false;
   }
 
   /**
@@ -71,7 +71,7 @@ export class SelectorBox {
     const matching = things.filter((thing) => this.matches(thing));
     /** @type {Map<string, number>} */
     const kinds = new Map();
-    for (const { kind } of matching) kinds.set(kind, (kinds.get(kind) || 0) + 1);
+    for (const { icon: kind } of matching) kinds.set(kind, (kinds.get(kind) || 0) + 1);
     const total = `${matching.length}${isPartial ? "+" : ""}`;
     setText(this.result, tr(`${total} ${total === "1" ? "match" : "matches"}`, `${total} 个匹配`));
     this.result.title = [...kinds].map(([kind, count]) => `${kind}: ${count}`).join("\n");

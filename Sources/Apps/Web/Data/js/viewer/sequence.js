@@ -4,7 +4,7 @@ const LARGE_WORLD = 200;
 /** @param {Frame} frame */
 export function isLargeWorld({ cluster, objects }) {
   const omitted = Object.keys({ ...cluster.omitted, ...objects.omitted });
-  return omitted.length > 0 || cluster.things.length + objects.things.length > LARGE_WORLD;
+  return omitted.length > 0 || cluster.cards.length + objects.cards.length > LARGE_WORLD;
 }
 
 /**

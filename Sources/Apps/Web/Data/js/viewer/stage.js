@@ -89,9 +89,9 @@ export class ViewerStage {
    * @param {Frame} frame
    */
   offerTools(frame) {
-    const own = [...frame.cluster.things, ...frame.objects.things].filter((thing) => !thing.system);
-    const hasObjects = frame.objects.things.some((thing) => !thing.system);
-    const hasWorkloads = own.some(({ kind }) => kind === "Pod" || kind === "Container");
+    const own = [...frame.cluster.cards, ...frame.objects.cards].filter((thing) => !thing.isSystem);
+    const hasObjects = frame.objects.cards.some((thing) => !thing.isSystem);
+    const hasWorkloads = own.some(({ icon }) => icon === "Pod" || icon === "Container");
     // A lesson opens with only the picture that its text is about.
     const isOpening = frame.step !== null && frame.step.number === 1 && !frame.input;
     if (frame.isBlank || isOpening) return;
@@ -101,7 +101,7 @@ export class ViewerStage {
       objects: hasObjects,
       packet: frame.packet !== null && hasWorkloads,
     });
-    if (own.some(({ kind, carried = {} }) => kind !== "Node" && Object.keys(carried).length > 0)) {
+    if (own.some(({ kind, labels = {} }) => kind !== "Node" && Object.keys(labels).length > 0)) {
       this.selectorBox.element.hidden = false;
     }
   }
@@ -135,9 +135,9 @@ export class ViewerStage {
       if (name === "focus") return isMarked;
       const things = [frame, this.previous].flatMap((it) => {
         if (!it) return [];
-        if (name !== "packet") return it[name].things;
+        if (name !== "packet") return it[name].cards;
         // The packet scene draws machines and what has an address on them.
-        return it.packet ? it.cluster.things.filter(({ kind }) => kind !== "Component") : [];
+        return it.packet ? it.cluster.cards.filter(({ icon }) => icon !== "Component") : [];
       });
       return new SceneSubject(things).find(frame.change).length > 0;
     };
@@ -192,7 +192,7 @@ export class ViewerStage {
       const ids = new Set(sceneCards(this.frame.picture).map(({ id }) => id));
       return [...sceneThings(this.frame)].filter(([id]) => ids.has(id)).map(([, thing]) => thing);
     }
-    if (name !== "packet") return this.frame[name].things;
+    if (name !== "packet") return this.frame[name].cards;
     return this.frame.packet ? this.frame.packet.network.things : [];
   }
 
@@ -218,7 +218,7 @@ export class ViewerStage {
       .flatMap((name) => this.things(name))
       .find(({ id }) => id === this.selection);
     const card = sceneCards(this.frame.picture).find(({ id }) => id === this.selection);
-    this.inspector.show(this.frame.n, this.selection, thing || (card && { kind: "", name: "", ...card }), this.frame.changeIndex);
+    this.inspector.show(this.frame.n, this.selection, thing || (card && { icon: "", name: "", ...card }), this.frame.changeIndex);
     if (this.actions) this.actions.show(this.selection);
   }
 

@@ -94,7 +94,7 @@ export class Viewer {
     this.announced = frame;
     const { step } = frame;
     const isNewStep = step !== null && !(before && before.step && before.step.id === step.id);
-    const down = frame.cluster.things.filter((thing) => thing.health === "down").length;
+    const down = frame.cluster.cards.filter((thing) => thing.health === "down").length;
     this.announce([
       isNewStep && tr(`Step ${step.number} of ${step.count} `, `第 ${step.number}/${step.count} 步 `) + step.title,
       frame.input || (!before || before.command !== frame.command ? frame.command : ""),

@@ -1,9 +1,8 @@
 import Machines
 
-// Builds the `Panorama` that `map network` draws, in which each box is a `Thing` and each link a
-// `Tie`. The `Fabric` is the simulated Linux network: all machines with their network namespaces
-// and devices.
-extension Panorama {
+// Selects what `map network` and the Packet scene draw. The `Fabric` is the simulated Linux network:
+// all machines with their network namespaces and devices.
+extension Overview {
   /// Builds the network map: machines with their devices, pods and containers, and the links
   /// between them.
   ///
@@ -26,10 +25,9 @@ extension Panorama {
       let isRoot = machine.namespace == space.id
       var kind: String = containers[space.name] == nil ? "Pod" : "Container"
       if space.netnsName != nil { kind = "netns" }
-      things.append(
-        Thing(
-          id: name(space), kind: isRoot ? "" : kind, name: space.netnsName ?? name(space),
-          parent: isRoot ? nil : machine.name))
+      var card = Card(isRoot ? "" : kind, space.netnsName ?? name(space), id: name(space))
+      card.iconOverride = isRoot ? "Node" : kind
+      add(card, in: isRoot ? nil : machine.name)
       for (index, device) in space.devices.enumerated() {
         guard let device, device.kind != .loopback else { continue }
         if isClosed, let peer = device.peer, !shown.contains(peer) { continue }
@@ -43,21 +41,22 @@ extension Panorama {
     _ name: (NetworkNamespace) -> String
   ) {
     let id = name(space) + "/" + device.name
-    var thing = Thing(id: id, kind: device.typeName, name: device.name)
+    var card = Card(device.typeName, device.name, id: id)
+    card.iconOverride = "Device"
     let addresses = device.addresses.map { "\($0.cidr)" }
     let isLoose: Bool = space.netnsName == nil && space.isLoose(interface.device)
-    thing.interface = Interface(addresses: addresses, isDown: !device.isUp, isLoose: isLoose)
-    thing.state = (addresses + (isLoose ? ["loose"] : []) + (device.isUp ? [] : ["DOWN"]))
+    card.listing = Card.Listing(
+      interface: Card.Interface(addresses: addresses, isDown: !device.isUp, isLoose: isLoose))
+    card.state = (addresses + (isLoose ? ["loose"] : []) + (device.isUp ? [] : ["DOWN"]))
       .joined(separator: " ")
     // A bridge holds its ports.
     let bridge = device.port.flatMap { space.devices[$0.bridge]?.name }
-    thing.parent = name(space) + (bridge.map { "/" + $0 } ?? "")
-    things.append(thing)
+    add(card, in: name(space) + (bridge.map { "/" + $0 } ?? ""))
     guard case .veth(let peer) = device.kind,
       let other = fabric.space(peer.namespace).devices[peer.device]
     else { return }
-    ties.append(
-      Tie(kind: .cable, from: id, to: name(fabric.space(peer.namespace)) + "/" + other.name))
+    let far: String = name(fabric.space(peer.namespace)) + "/" + other.name
+    links.append(CardGraph.Link(from: id, to: far, kind: .joins))
   }
 }
 

@@ -83,3 +83,9 @@ def page(browser, problems, responses):
     found = list(problems)
     context.close()
     assert found == []
+
+
+@pytest.fixture
+def routing(page):
+    """For a test that routes the requests of a loaded page. Chromium can miss one just after interception begins."""
+    page.context.route("**/never-requested", lambda route: route.abort())

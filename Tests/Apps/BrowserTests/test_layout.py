@@ -37,6 +37,7 @@ def test_a_commands_output_scrolls_as_one_block_and_copies_as_printed(page, url)
     assert scrolls_sideways(page) == []
 
 
+@pytest.mark.usefixtures("routing")
 def test_the_task_stays_in_view_and_enter_shows_unread_text(page, url):
     page.set_viewport_size({"width": 683, "height": 384})
     visit(page, url, "lesson/services")

@@ -127,6 +127,7 @@ def test_the_teacher_chooses_a_canvas_column_and_what_to_replace(kubestep, page,
         assert [float(line["Essay (9)"]) for line in downloaded(page, "Download the grades")[1:]] == cells
 
 
+@pytest.mark.usefixtures("routing")
 def test_the_gradebook_waits_for_grading_and_then_stops_polling(page, url):
     assignments = [{"id": f"a{number}", "title": MARKUP} for number in range(10)]
     grades = {assignment["id"]: GRADE for assignment in assignments}

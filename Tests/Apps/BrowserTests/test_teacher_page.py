@@ -79,6 +79,7 @@ def test_lowering_an_exams_minutes_shows_a_warning_first(kubestep, page, url, fi
     assert "minutes: 20" in file.read_text()
 
 
+@pytest.mark.usefixtures("routing")
 def test_updates_keep_the_focus_the_scroll_position_and_a_dialog(page, url, file, problems):
     file.write_text(LESSON + "due: 2001-03-01\n")
     step = {"state": "in-progress", "step": MARKUP, "stepNumber": 1, "stepCount": 9, "stuck": None, "remark": ""}

@@ -83,6 +83,7 @@ def download(page, button):
     return Path(event.value.path()).read_bytes()
 
 
+@pytest.mark.usefixtures("routing")
 def test_inputs_survive_a_bad_connection(page, url, problems):
     visit(page, url, "sandbox")
 
@@ -112,6 +113,7 @@ def test_inputs_survive_a_bad_connection(page, url, problems):
     forgive(problems, "ERR_FAILED")
 
 
+@pytest.mark.usefixtures("routing")
 def test_a_refused_input_waits_for_a_decision(page, url, problems):
     visit(page, url, "sandbox")
     banner = page.locator(".tutor-banner")
@@ -135,6 +137,7 @@ def test_a_refused_input_waits_for_a_decision(page, url, problems):
     forgive(problems, "ERR_FAILED")
 
 
+@pytest.mark.usefixtures("routing")
 def test_a_second_tab_follows_and_cannot_answer_blindly(page, url):
     visit(page, url, "sandbox")
     other = page.context.new_page()

@@ -111,6 +111,7 @@ def test_selector_counts_matches_and_explains_mistakes(page, session):
     expect(result).to_have_text("")
 
 
+@pytest.mark.usefixtures("routing")
 def test_inspector_follows_its_object_and_leaves_the_layout_alone(page, session):
     session.type(WEB, DB)
     inspector, web = page.get_by_role("complementary", name="Inspector"), thing(page, "Pod default/web")
@@ -142,6 +143,7 @@ def test_inspector_follows_its_object_and_leaves_the_layout_alone(page, session)
     expect(inspector).to_contain_text("does not exist at this point")
 
 
+@pytest.mark.usefixtures("routing")
 def test_timeline_stays_in_the_past_and_ignores_late_frames(page, session):
     session.type(WEB, "kubectl get pods", "kubectl get nodes")
     slider, status = page.get_by_role("slider", name="Timeline"), page.locator(".viewer-status")

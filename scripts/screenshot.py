@@ -17,7 +17,7 @@ ROOT = Path(__file__).resolve().parents[1]
 LESSON = "docker-and-kubernetes"
 TRANSCRIPT = ROOT / f"transcripts/{LESSON}.en.cast"
 # The night on Kubernetes: a node drops off the network.
-STEPS = ["same-plug"]
+STEP = "same-plug"
 MAXIMUM_BYTES = 600_000
 # Fewer shades around the letters make a much smaller file.
 COLORS = 80
@@ -63,12 +63,12 @@ def record_control(page: Page) -> list[Image.Image]:
 
 
 def record_steps(page: Page, url: str) -> list[Image.Image]:
-    """Types the sample's inputs, and records each question of the steps, its answer, and then a control."""
+    """Types the sample's inputs, and records the question of the step, its answer, and then a control."""
     frames: list[Image.Image] = []
     page.goto(f"{url}?open=lesson/{LESSON}")
     page.wait_for_selector('main[data-busy="false"]')
     for record in Cast(TRANSCRIPT.read_text(encoding="utf-8")).lines:
-        is_answer = record["step"] in STEPS and len(record["line"]) == 1
+        is_answer = record["step"] == STEP and len(record["line"]) == 1
         if is_answer:
             frames += record_screen(page)
         # Enter would show unread text instead of sending the line.
@@ -78,10 +78,8 @@ def record_steps(page: Page, url: str) -> list[Image.Image]:
         page.keyboard.press("Enter")
         page.wait_for_selector('main[data-busy="false"]')
         if is_answer:
-            frames += record_screen(page)
-        if is_answer and record["step"] == STEPS[-1]:
-            return frames + record_control(page)
-    sys.exit(f"the sample has no answer in the step {STEPS[-1]}")
+            return frames + record_screen(page) + record_control(page)
+    sys.exit(f"the sample has no answer in the step {STEP}")
 
 
 def main(kubestep: str, output: Path) -> None:

@@ -450,7 +450,7 @@ steps:
       - kubectl apply -f old-rc.yaml
       - kubectl set selector service prod 'env in (prod,qa)'
     picture: svc/prod pod/a* rs/web labels
-    result: text
+    result: commands
     form: choice
     needs:
       - {object: rc/old, exists: false}
@@ -592,6 +592,7 @@ steps:
           - {count: rs, selector: app=shop, equals: 2}
         inspect: {command: kubectl describe rs -l app=shop | grep ^Selector, shows: pod-template-hash}
       - id: first-pod
+        picture: deploy/shop images .metadata.labels.pod-template-hash
         event: {change: created, kind: pod, name: shop-*}
         predict:
           form: choice

@@ -297,7 +297,7 @@ steps:
     fails:
       - on pod1 ping -c 1 -W 1 10.244.2.3 | grep packets
     diagnosis: true
-    scene: packet
+    picture: hosts
     mark: [100% packet loss]
     world: fresh
     before: stop flanneld@node1
@@ -615,7 +615,7 @@ steps:
   # A ping of N bytes is N + 8 (ICMP) + 20 (IPv4) long. The udp backend takes 28, host-gw nothing.
   - id: mtu
     kind: predict
-    result: text
+    result: commands
     fails:
       - on pod1 ping -c 1 -M do -s 1423 10.244.2.3 2>&1 | grep mtu
     mark: [mtu=1450]

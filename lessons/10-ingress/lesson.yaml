@@ -166,7 +166,7 @@ steps:
   - id: release
     kind: task
     stage: ingress-nginx:pod/ingress-nginx-controller-* svc/tea svc/books ingress/shops
-    picture: request/tea.example@203.0.113.12
+    picture: request/tea.example@203.0.113.12 balancer plain
     points: 2
     needs:
       - {output: "on lan curl -s -m 2 -H 'Host: tea.example' http://203.0.113.12", contains: "Hostname: tea-"}
@@ -531,7 +531,7 @@ steps:
   - id: tls
     kind: predict
     picture: ingress/shops secret/*-cert plain
-    result: text
+    result: commands
     mark: [Fake]
     form: choice
     before:
@@ -764,6 +764,7 @@ steps:
   - id: route
     kind: task
     diagnosis: true
+    stage: pod/public-nginx-* svc/books
     picture: request/http://books.example
     points: 6
     before: kubectl apply -f bookshop.yaml

@@ -22,7 +22,8 @@ extension Snapshot {
   }
 
   /// - Parameter pings: requests, of which the one with the longest path is drawn unless a trace is under way.
-  /// - Parameter hasOpenTask: true while a task is unsolved, so that a reply is no success.
+  /// - Parameter hasOpenTask: true while a task is unsolved, so that a reply is no success and a loss has
+  ///   no stated cause.
   package func packetScene(
     _ cache: inout SceneCache, pings: [SentRequest] = [], hasOpenTask: Bool = false
   ) -> Value {
@@ -49,7 +50,7 @@ extension Snapshot {
   }
 
   /// Traces a ping by sending it again in a copy of the world, because frames are not recorded.
-  /// Returns nil if the result differs from the original's, or would show a withheld cause.
+  /// Returns nil if the result differs from the original's.
   private func path(of ping: SentRequest, hasOpenTask: Bool) -> Value? {
     var copy: World = world
     let size: Int? = ping.arguments.drop { $0 != "-s" }.dropFirst().first.flatMap { Int($0) }
@@ -59,16 +60,38 @@ extension Snapshot {
     let trace: Trace = Trace.run(
       fabric, at: copy.now, from: space, to: address, size.map { .sized($0) } ?? .ping)
     let isAnswered: Bool = ping.stages.failure == nil
-    guard trace.isAnswered == isAnswered, isAnswered || !hidesCauses else { return nil }
+    guard trace.isAnswered == isAnswered else { return nil }
     let title: String = ping.place.machineName + ": " + ping.arguments.joined(separator: " ")
     var tree: Value = TraceWalk(trace.withoutResolutions, fabric, title: title, destination: nil)
       .tree(language, containers: world.dockerContainers)
-    let reply: Text =
-      hasOpenTask
-      ? Text("The reply arrives, but the goal isn't met.", "收到了应答，但目标尚未达成。")
-      : Text("The reply arrives.", "收到了应答。")
-    tree["result"] = .string((isAnswered ? reply : Text("No reply.", "没有应答。"))[language])
+    // Later drops follow from the first, as when the error about it is discarded.
+    tree["drops"] = .array(Array(tree.list(".drops").prefix(1)))
+    if hidesCauses, !isAnswered {
+      // The path would give away the cause.
+      tree["hops"] = []
+      tree["drops"] = []
+      tree["count"] = 0
+    }
+    let drop: Value? = hasOpenTask ? nil : tree.list(".drops").first
+    let result: Text = isAnswered ? reply(in: trace, hasOpenTask: hasOpenTask) : loss(at: drop)
+    tree["result"] = .string(result[language])
     tree["hasOpenTask"] = .bool(hasOpenTask)
     return tree
+  }
+
+  private func reply(in trace: Trace, hasOpenTask: Bool) -> Text {
+    if hasOpenTask { return Text("The reply arrives, but the goal isn't met.", "收到了应答，但目标尚未达成。") }
+    guard
+      let ttl = trace.steps.last?.dissection.layers.last(where: { $0.name == "IPv4" })?.value("TTL")
+    else { return Text("The reply arrives.", "收到了应答。") }
+    return Text("The reply arrives with TTL \(ttl).", "收到了应答，TTL 为 \(ttl)。")
+  }
+
+  /// - Parameter drop: an entry of a trace's `drops`; nil to name no cause.
+  private func loss(at drop: Value?) -> Text {
+    guard let drop else { return Text("No reply.", "没有应答。") }
+    let host: String = drop.text(".host")
+    let reason: String = drop.text(".reason")
+    return Text("No reply. Dropped on \(host): \(reason).", "没有应答。在 \(host) 被丢弃：\(reason)。")
   }
 }

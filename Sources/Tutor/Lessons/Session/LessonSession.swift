@@ -38,7 +38,7 @@ package protocol LessonSession: Session {
   var isPredictingAtPause: Bool { get }
   /// The question to ask first if the line skips a task that can still earn points.
   func warning(beforeSkip line: String) -> Text?
-  /// The options of the open question or, without options, its right and its common wrong answers.
+  /// The open question's options. For a typed answer, the right one and the common wrong ones.
   var likelyAnswers: [String] { get }
   /// The wording of the open question, without its choices.
   var openQuestion: String? { get }

@@ -64,8 +64,11 @@ extension APIServer {
       let isGateway: Bool = object.resource.kind == "Gateway"
       return isGateway && object.tree.list(".status.addresses").isEmpty ? .pending : nil
     }
-    if case .unavailable = reason.rule { return .pending }
-    return .down
+    switch reason.rule {
+    // A new Gateway's conditions have this reason until its controller has seen it.
+    case .unavailable, .invalid(_, value: "Pending"): return .pending
+    default: return .down
+    }
   }
 
   /// True if the pod's node has stopped reporting, so the pod's status may be out of date.

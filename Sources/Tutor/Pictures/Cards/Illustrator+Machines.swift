@@ -157,22 +157,24 @@ extension Illustrator {
     [.apiServer, .scheduler, .controllerManager] + (world.hasCloud ? [.cloudControllerManager] : [])
   }
 
+  /// A component has no state while the learner must find a fault.
+  ///
   /// - Parameter node: empty for a component that runs on no node.
   func card(of part: ComponentStatus, on node: String) -> Card {
+    let title: String = part.name + (node.isEmpty ? "" : "@" + node)
+    var card = Card("", title, id: "Component " + title)
+    if wants(.versions) { card.facts = images(ofComponent: part.name, on: node) }
+    if wants(.flannelRoutes), part.name == "flanneld" { card.facts += flannelRoutes(on: node) }
+    guard !snapshot.hidesCauses else { return card }
     // Read the Lease from the store, because a new leader may not have seen the response yet.
     let holder: String? = world.api.store.get(Lease.self, ObjectKey("kube-system", part.name))?
       .spec.holderIdentity
     let isElected: Bool =
-      [.waitsForLease, .standsBy].contains(part.condition)
-      && holder?.hasPrefix(node + "_") == true
+      [.waitsForLease, .standsBy].contains(part.condition) && holder?.hasPrefix(node + "_") == true
     let condition: ComponentStatus.Condition = isElected ? .leads : part.condition
-    let title: String = part.name + (node.isEmpty ? "" : "@" + node)
-    var card = Card("", title, id: "Component " + title)
     card.state = condition == .running ? say("running", "运行中") : condition.text[language]
     card.health = condition.health
     card.hasRoutineState = condition == .running
-    if wants(.versions) { card.facts = images(ofComponent: part.name, on: node) }
-    if wants(.flannelRoutes), part.name == "flanneld" { card.facts += flannelRoutes(on: node) }
     return card
   }
 

@@ -101,7 +101,8 @@ package struct ClusterScene {
     if world.controlPlaneNodes.count > 1 {
       plane.state = illustrator.say("behind a load balancer", "位于负载均衡器之后")
     }
-    plane.health = world.faults.isDownOrHung(.apiServer) || !world.hasStore ? .down : .ok
+    let isDown: Bool = world.faults.isDownOrHung(.apiServer) || !world.hasStore
+    if !illustrator.snapshot.hidesCauses { plane.health = isDown ? .down : .ok }
     overview.cards += [client, plane]
     add(partsWithoutNode, to: plane.id, on: "")
     let names = world.kubelets.names

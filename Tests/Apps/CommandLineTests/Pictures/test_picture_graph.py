@@ -215,3 +215,37 @@ def test_a_stale_endpoint_has_the_card_of_its_deleted_pod(draw):
     cards, _, _ = draw("kubectl delete pods --all --force", "picture svc/web")
     assert cards.keys() == before.keys()
     assert [card["health"] for card in cards.values() if card["icon"] == "Pod"] == ["down"] * 2
+
+
+@pytest.mark.parametrize(
+    ("session", "component"),
+    [
+        ("lesson/architecture@etcd", "Component etcd"),
+        ("lesson/flannel@lost-route", "Component flanneld@node1"),
+    ],
+)
+def test_no_scene_shows_a_components_state_during_a_diagnosis(draw, session, component):
+    cards, _, frame = draw("echo", session=session)
+    shown = [card for card in [*cards.values(), *frame["cluster"]["cards"]] if card.get("icon") == "Component"]
+    assert component in {card["id"] for card in shown}
+    assert [card for card in shown if "state" in card or "health" in card] == []
+
+
+def test_a_new_gateway_is_pending(draw):
+    cards, _, _ = draw("echo", session="lesson/ingress@gateway")
+    assert cards["Gateway default/public"]["health"] == "pending"
+
+
+def test_a_ping_states_its_ttl_or_its_first_drop_unless_that_is_the_task(draw):
+    def ping(*lines, session):
+        return draw(*lines, session=session)[2]["packet"]["ping"]
+
+    line = "on pod1 ping -c 1 -W 1 10.244.2.3"
+    lesson = "lesson/flannel@ttl"
+    assert ping("62", line, session=lesson)["result"] == "The reply arrives with TTL 62."
+    lost = ping("on node2 ip link del flannel.1", line, session=lesson)
+    assert lost["result"] == "No reply. Dropped on node2: no process is listening on UDP port 8472."
+    assert [drop["host"] for drop in lost["drops"]] == ["node2"]
+    withheld = ping(line, session="lesson/flannel@stale-entry")
+    assert (withheld["result"], withheld["hops"], withheld["drops"]) == ("No reply.", [], [])
+    assert ping("echo", session="lesson/network-by-hand@tunnel")["result"] == "No reply."

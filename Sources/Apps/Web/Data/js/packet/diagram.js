@@ -145,9 +145,11 @@ export class PacketDiagram {
       this.markers.append(marker);
       if (isNext && !reducedMotion()) this.fly(marker, previous, index);
     }
+    const isLast = index === this.hops.length - 1;
     for (const drop of this.trace ? this.trace.drops : []) {
-      const box = drop.host === hop.host ? here : this.layout.deviceOf(drop);
-      if (drop.hop === index && box) this.markers.append(drawPacketDrop(box));
+      const before = this.hops[drop.hop];
+      const box = this.layout.deviceOf(before?.host === drop.host ? before : drop);
+      if (box && (drop.hop === index || isLast)) this.markers.append(drawPacketDrop(box));
     }
   }
 

@@ -134,7 +134,7 @@ revisions:
   - {subject: lesson-troubleshooting, number: 9, releases: ["0.9.0"], contents: ["4062ebad5013dc9c7190ba60e8de5ad1"]}
   - {subject: lesson-services, number: 11, releases: ["0.9.0","0.10.0"], contents: ["7db3151a17a2fd13b6fb8e4200c09e46","bf53ac7ebd5a36a0490512c975272afd"]}
   - {subject: lesson-manifests, number: 8, releases: ["0.9.0"], contents: ["3971f5d86d05606488901d8b5b5120c4"]}
-  - {subject: lesson-selectors, number: 13, releases: ["0.9.0","0.10.0"], contents: ["383ed12b7fd684b0026363174ca001dc","1163c1c5d82fc57454b70a1036693973","98ef986d81f5824d35ac0259c0ce0f16"]}
+  - {subject: lesson-selectors, number: 13, releases: ["0.9.0","0.10.0"], contents: ["383ed12b7fd684b0026363174ca001dc","1163c1c5d82fc57454b70a1036693973","98ef986d81f5824d35ac0259c0ce0f16","ef57bf3a00995bca35df1b04cb55d0ce"]}
   - {subject: lesson-flannel, number: 13, releases: ["0.9.0"], contents: ["33f52b52db8f1699d5855fb20bab49d8","648cd0608fcd1fa01841c3a830ab8b24","712024bd9cbdb1ec3f20d0fc5f55cf73"]}
   - {subject: lesson-kubelet, number: 9, releases: ["0.9.0","0.10.0"], contents: ["6ad9c14602a318e901204d96f83d01b6","3810a65890eda4d36c5df7c1d6ec931c"]}
   - {subject: lesson-monitoring, number: 10, releases: ["0.9.0","0.10.0"], contents: ["e393f8e7bca5e3aca4163b3d7e38394b"]}
@@ -174,10 +174,10 @@ revisions:
   - {subject: lesson-workloads, number: 10, releases: [], contents: ["d58d3e2830e98d4d6ef715bc135fff59","fe99c88b131714b58327a16fb4d62a72"]}
   - {subject: lesson-manifests, number: 10, releases: [], contents: ["758220312e5de28a3064c8661a7bf142"]}
   - {subject: lesson-services, number: 12, releases: [], contents: ["d8c1e176c27f77728decf139a179ef3a"]}
-  - {subject: lesson-ingress, number: 12, releases: [], contents: ["bc39a5993c9932e57cfcd0f50684f6ae","be5bff5d3f65d303cae0c474cff1cd77"]}
+  - {subject: lesson-ingress, number: 12, releases: [], contents: ["bc39a5993c9932e57cfcd0f50684f6ae","be5bff5d3f65d303cae0c474cff1cd77","f7cd1dedd91d8495422cfa194b192d57"]}
   - {subject: lesson-docker-in-practice, number: 3, releases: [], contents: ["58607c03c10a6b006e18d1079d961a9a","802cc28f5a98a46cf5c7b7b5267b2d60","ff9b82f12fc938b361ec60a5a592fce6","1067b8ecb27c85d6e99798718718ebb2"]}
   - {subject: lesson-jobs-and-quotas, number: 6, releases: [], contents: ["dcce0c673ed384e6333fa9b4a7e77621"]}
-  - {subject: lesson-flannel, number: 15, releases: [], contents: ["6225c71a1468168443bbf490755e5197","ae52682a09f31e741b280ba10065dc95"]}
+  - {subject: lesson-flannel, number: 15, releases: [], contents: ["6225c71a1468168443bbf490755e5197","ae52682a09f31e741b280ba10065dc95","debcb913ffe2dd622a448acb6fee2a99"]}
   - {subject: lesson-load-balancers, number: 10, releases: [], contents: ["96dc368e0b679256b7dc79ae2109f5a3"]}
   - {subject: lesson-scheduler, number: 11, releases: [], contents: ["3aa379e3441cb769277051426118f104"]}
   - {subject: lesson-controller-manager, number: 11, releases: [], contents: ["9c8cb8926ceebaa6ba239127cedd8ffc"]}

@@ -241,7 +241,8 @@ def test_changes_are_marked_but_a_new_framing_is_not(page, draw):
 def test_the_cluster_scene_folds_what_the_frame_is_not_about(page):
     start(page, "Cluster")
     data = frame(0, [pod("web"), pod("db", app="db")])
-    data["cluster"]["cards"] += [thing("Host", "old"), thing("Component", "dockerd", id="Component dockerd@old", parent="Host old")]
+    daemon = thing("Component", "dockerd", id="Component dockerd@old", parent="Host old")
+    data["cluster"]["cards"] += [thing("Host", "old"), daemon]
     positions = show(page, data)
     assert "Pod db" in positions and "Host old" not in positions
     positions = show(page, {**data, "n": 1, "change": {"subject": ["Component dockerd@old"]}})

@@ -158,7 +158,8 @@ def test_a_new_pod_comes_last_on_its_node(page):
 def test_hostile_names_stay_text_and_empty_scenes_explain(page, name):
     start(page, name)
     text = "<img src=x onerror=alert(1)>" * 20
-    data = frame(0, [pod(text, state=text, facts=[{"text": text, "isTag": True}]), pod("__proto__")], requests=[("Client kubectl", text)])
+    hostile = pod(text, state=text, facts=[{"text": text, "isTag": True}])
+    data = frame(0, [hostile, pod("__proto__")], requests=[("Client kubectl", text)])
     assert_apart(show(page, data))
     assert page.locator("img").count() == 0
     assert page.locator(".graph-scroller").evaluate("(it) => it.scrollWidth <= it.clientWidth")

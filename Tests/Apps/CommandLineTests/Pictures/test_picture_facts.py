@@ -73,7 +73,9 @@ def test_every_frame_agrees_with_the_model(path):
         # The path of a lost ping would give away the fault of a diagnosis task.
         for task in ["lost-route", "stale-entry", "black-hole"]:
             own = [frame for frame in seen if frame["step"]["id"] == task]
-            assert "ping" not in own[0]["packet"] and own[-1]["packet"]["ping"]["answered"], task
+            assert not own[0]["packet"].get("ping", {}).get("hops"), task
+            # The first of them is drawn in the Focus scene.
+            assert task == "lost-route" or own[-1]["packet"]["ping"]["answered"], task
         for task in ["route", "firewall", "host-gw", "snat"]:
             own = [frame for frame in seen if frame["step"]["id"] == task]
             assert [own[end]["packet"]["ping"]["answered"] for end in (0, -1)] == [False, True], task

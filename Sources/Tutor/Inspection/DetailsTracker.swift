@@ -150,7 +150,7 @@ package struct DetailsTracker {
 
   private mutating func state(of component: Component, in snapshot: Snapshot) -> [AnyHashable] {
     var clients: [Component?] = [component]
-    var state: [AnyHashable] = [snapshot.world.kubelets.names.count]
+    var state: [AnyHashable] = [snapshot.world.kubelets.names.count, snapshot.hidesCauses]
     switch component {
     case .apiServer, .etcd: clients = [nil]
     case .container(let place): clients += snapshot.world.roles(ofContainer: place)

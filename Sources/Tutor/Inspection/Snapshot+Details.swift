@@ -105,8 +105,8 @@ extension ClusterScene {
   }
 }
 
-// Computes the details panel of the web view. A thing is one card of a scene, with an
-// ID such as `Pod default/web`. Machinery is the things that are not API objects. In a laboratory,
+// Computes the details panel of the web view. A thing is one card of a scene, with an ID such as
+// `Pod default/web`. Machinery is the things that are not API objects. In a laboratory,
 // a networking world without a cluster, every thing is machinery.
 extension Snapshot {
   /// The details of a thing in the cluster or objects scene; nil when there is no such thing.
@@ -201,6 +201,8 @@ extension Snapshot {
     }
     let host = String(id.split(separator: "@").last ?? "")
     switch thing.idKind {
+    case "Component" where hidesCauses, "ControlPlane" where hidesCauses:
+      return ThingDetails(yaml: Self.withheldCause[language])
     case "Component":
       details.yaml = inspection(
         of: component, named: String(id.dropFirst("Component ".count)), &cache.causes)
@@ -234,7 +236,7 @@ extension Snapshot {
       let line = world.isLaboratory ? "on \(thing.name) ip addr" : "docker ps -a"
       details.yaml = output(of: line, on: world.isLaboratory ? Place.workstationName : thing.name)
     }
-    if thing.health == .down, ["Node", "Host"].contains(thing.idKind) {
+    if !hidesCauses, thing.health == .down, ["Node", "Host"].contains(thing.idKind) {
       details.why = machineFaultLine(of: thing.name)
     }
     if details.yaml.isEmpty { details.yaml = thing.name + "  " + thing.state + "\n" }

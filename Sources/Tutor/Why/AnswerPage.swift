@@ -57,10 +57,7 @@ struct AnswerPage {
 
   /// Declines to explain, during a task in which the learner must find the cause.
   mutating func addRefusal() {
-    let lead = Text(
-      "Finding the cause is up to you here. Type hint for more help.\n",
-      "这里需要你自己找出原因。需要更多帮助请输入 hint。\n")
-    output.append(Reasoning(.goal, lead[language], commands: ["hint"]))
+    output.append(Reasoning(.goal, Snapshot.withheldCause[language], commands: ["hint"]))
   }
 
   /// Suggests a command that shows the problem.

@@ -59,9 +59,8 @@ private let createWeb: String = "kubectl create deployment web --image=nginx:1.2
       "kubectl create deployment web --image=nginx:1.27 --replicas=2001")
     let objects = run.frame.tree["objects"]
     #expect(objects?["omitted"]?["Pod"] == .int(2001))
-    #expect(
-      run.things("objects", kind: "ReplicaSet").first?["facts"]?.array?.last?["text"] == "2001 pods"
-    )
+    let lastFacts = run.things("objects").map { $0["facts"]?.array?.last?["text"] }
+    #expect(lastFacts == ["app=web", "2001 pods"])
   }
 }
 
@@ -92,6 +91,7 @@ private let createWeb: String = "kubectl create deployment web --image=nginx:1.2
     let run = try FrameRecording(
       world: "default", createWeb, "kubectl run bad --image=nosuch",
       "kubectl create job once --image=busybox:1.36 -- true",
+      "kubectl create service clusterip empty --tcp=80",
       "kubectl expose deployment web --port=80", "docker run -d --name db redis",
       "unplug node-2", "sleep 60", "picture deploy job svc pods nodes container/db")
     func flatten(_ cards: Value?) -> [Value] {

@@ -21,7 +21,17 @@ extension InspectVerb: ConsoleVerb {
   package var onlyLooks: Bool { true }
 
   package func run(_ arguments: [String], _ console: inout Console) -> Outcome {
+    if let refusal = console.refusalToShowInternals { return refusal }
     var index = CauseIndex()
     return inspect(arguments, in: console.snapshot, &index)
+  }
+}
+
+extension Console {
+  /// Non-nil while the learner must find a fault, which a component's state would give away. A
+  /// lesson's checks can always read that state.
+  var refusalToShowInternals: Outcome? {
+    guard settings.hidesCauses, !settings.isChecking else { return nil }
+    return Outcome(out: Snapshot.withheldCause[language])
   }
 }

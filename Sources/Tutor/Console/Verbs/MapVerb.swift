@@ -19,7 +19,7 @@ struct MapVerb: ConsoleVerb {
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
     if arguments == ["cluster"], !console.world.isLaboratory {
-      return Outcome(picture: console.snapshot.clusterMap)
+      return console.refusalToShowInternals ?? Outcome(picture: console.snapshot.clusterMap)
     }
     let isOfMachines: Bool =
       console.world.isLaboratory

@@ -47,14 +47,9 @@ extension APIServer {
 
   private func health(ofService service: Object<Service>) -> Health? {
     guard service.spec.type != "ExternalName" else { return nil }
-    let slices: [any Record] = store.tables[Catalog.endpointSlices].sorted(
-      namespace: service.namespace
-    ) { $0.metadata.labels[EndpointSlice.serviceLabel] == service.name }
-    let hasEndpoint: Bool = slices.contains { slice in
-      let endpoints: [Endpoint]? = (slice as? Object<EndpointSlice>)?.body.endpoints
-      return endpoints?.contains { $0.conditions.ready != false } == true
+    guard endpoints(of: service).contains(where: { $0.conditions.ready != false }) else {
+      return .down
     }
-    guard hasEndpoint else { return .down }
     return service.statusSummary == "<pending>" ? .pending : nil
   }
 

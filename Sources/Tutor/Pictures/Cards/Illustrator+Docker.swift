@@ -62,11 +62,12 @@ extension Illustrator {
   }
 
   func card(ofHost engine: DockerEngine) -> Card {
-    var card = Card("", engine.host, id: "Host " + engine.host)
-    let daemon = ClusterStatus(world).processes(["dockerd"], on: engine.host)[0].condition
-    let fault: Text? = world.networkFault(of: engine.host)
-    card.state = fault?[language] ?? (daemon == .running ? "" : "dockerd " + daemon.text[language])
-    card.health = fault == nil ? daemon.health : .down
+    var card: Card = card(ofHostNamed: engine.host)
+    if card.health == nil, !snapshot.hidesCauses {
+      let daemon = ClusterStatus(world).processes(["dockerd"], on: engine.host)[0].condition
+      card.state = daemon == .running ? "" : "dockerd " + daemon.text[language]
+      card.health = daemon.health
+    }
     card.parts = cards("container", in: engine) { _ in true }
     if card.parts.isEmpty { card.note("", say("no containers", "没有容器")) }
     return card

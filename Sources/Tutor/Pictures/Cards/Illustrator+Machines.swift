@@ -185,7 +185,7 @@ extension Illustrator {
       return status.etcdMembers.enumerated().compactMap { index, member in
         guard !world.etcd.members[index].isRemoved else { return nil }
         var shown: Card = card(of: member, on: "")
-        if world.etcd.leader == index {
+        if !snapshot.hidesCauses, world.etcd.leader == index {
           shown.state = say("leader", "领导者")
           shown.hasRoutineState = world.etcd.members.count == 1
         }

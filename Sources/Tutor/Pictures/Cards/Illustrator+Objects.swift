@@ -37,7 +37,7 @@ extension Illustrator {
 
   private static func belongsToLearner(_ record: any Record) -> Bool {
     !(record is Object<Namespace> ? record.name : record.namespace).isSystemNamespace
-      && record.key != ObjectKey("default", "kubernetes") && record.name != "kube-root-ca.crt"
+      && !record.isKubernetesService && record.name != "kube-root-ca.crt"
   }
 
   /// The learner's most recently changed workloads and Services, and Docker's containers.
@@ -139,11 +139,7 @@ extension Illustrator {
 
   /// Returns a Service's card with its endpoints as children.
   func endpoints(of service: Object<Service>) -> Card {
-    let endpoints: [Endpoint] = world.api.store.tables[Catalog.endpointSlices]
-      .sorted(namespace: service.namespace) {
-        $0.metadata.labels[EndpointSlice.serviceLabel] == service.name
-      }
-      .flatMap { ($0 as? Object<EndpointSlice>)?.body.endpoints ?? [] }
+    let endpoints: [Endpoint] = world.api.endpoints(of: service)
     var card: Card = card(of: service)
     card.children = limited(endpoints, keeping: { $0.title == subject?.name }) { endpoint in
       let isReady: Bool = endpoint.conditions.ready != false

@@ -69,11 +69,13 @@ extension Illustrator {
   func namingProblem(of service: any Record, on plain: Card) -> Card {
     guard let health = plain.health, !service.isBeingDeleted else { return plain }
     var card: Card = plain
-    let absence = Card.Fact(text: Self.noEndpoints[language], tone: .mismatch)
-    card.state =
-      health == .down ? say("no ready endpoints", "没有就绪端点") : say("no external IP", "没有外部 IP")
-    if let index = card.facts.firstIndex(of: absence) {
-      card.state = card.facts.remove(at: index).text
+    card.facts.removeAll { $0.text == Self.noEndpoints[language] }
+    if health != .down {
+      card.state = say("no external IP", "没有外部 IP")
+    } else if world.api.endpoints(of: service).isEmpty {
+      card.state = Self.noEndpoints[language]
+    } else {
+      card.state = say("no ready endpoints", "没有就绪端点")
     }
     card.facts.insert(Card.Fact(label: "clusterIP", text: plain.state), at: 0)
     return card

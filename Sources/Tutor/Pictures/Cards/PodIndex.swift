@@ -19,7 +19,7 @@ struct PodIndex {
   func selected(by record: any Record) -> [Object<Pod>] {
     guard let selector = record.podSelector else { return [] }
     let namespace: String = record.namespace
-    // A label that the selector requires narrows the search.
+    // Test only the pods that have the rarest of the labels that the selector requires.
     let required: StringMap? =
       (record as? Object<Service>)?.spec.selector
       ?? (record as? Object<NetworkPolicy>)?.spec.podSelector.matchLabels

@@ -6,7 +6,8 @@ import Tree
 // The relations between API objects, other than ownership. Pictures, overviews and `map` all read
 // them here.
 extension Record {
-  /// The links that this object declares. An end may be an object that does not exist.
+  /// The links from the references and the selector in this object. A reference can name an object
+  /// that does not exist, and still gets a link.
   ///
   /// - Parameter pods: the pods that a selector may match.
   func links(among pods: PodIndex) -> [CardGraph.Link] {
@@ -150,7 +151,15 @@ extension APIServer {
     return ingresses + records(of: "gateways" + group) + records(of: "httproutes" + group)
   }
 
-  /// Returns the IDs of the pods that are ready endpoints, keyed by the ID of their Service.
+  func endpoints(of service: any Record) -> [Endpoint] {
+    store.tables[Catalog.endpointSlices]
+      .sorted(namespace: service.namespace) {
+        $0.metadata.labels[EndpointSlice.serviceLabel] == service.name
+      }
+      .flatMap { ($0 as? Object<EndpointSlice>)?.body.endpoints ?? [] }
+  }
+
+  /// Maps each Service's card ID to the card IDs of its ready pods.
   func readyEndpoints(in namespace: String? = nil) -> [String: Set<String>] {
     var pods: [String: Set<String>] = [:]
     let slices: [any Record] = store.tables[Catalog.endpointSlices].sorted(namespace: namespace)

@@ -37,8 +37,10 @@ extension Record {
     }
   }
 
-  /// True for the API server's own Service, which is in every cluster and selects nothing.
-  var isAPIService: Bool { self is Object<Service> && key == ObjectKey("default", "kubernetes") }
+  /// True for the Service `default/kubernetes`, which every cluster has for its API server.
+  var isKubernetesService: Bool {
+    self is Object<Service> && key == ObjectKey("default", "kubernetes")
+  }
 
   /// What an overview shows beside an object's state: a pod's labels, a selector, a route's hosts or
   /// a binding's subjects.

@@ -42,7 +42,7 @@ extension Illustrator {
   private func listedRecords(_ census: PodCensus) -> [[any Record]] {
     let workloads: [[any Record]] = Catalog.workloadKinds.map { kind in
       kind == Catalog.pods
-        ? census.listed : world.api.store.tables[kind].sorted { !$0.isAPIService }
+        ? census.listed : world.api.store.tables[kind].sorted { !$0.isKubernetesService }
     }
     let attachments: [[any Record]] = Self.attachedKinds.map { kind in
       world.api.store.tables[kind].sorted { record in

@@ -34,7 +34,7 @@ extension Overview {
 
   private static func records(of world: World, in namespace: String) -> [any Record] {
     let workloads: [any Record] = Catalog.workloadKinds.flatMap { kind in
-      world.api.store.tables[kind].sorted(namespace: namespace) { !$0.isAPIService }
+      world.api.store.tables[kind].sorted(namespace: namespace) { !$0.isKubernetesService }
     }
     return workloads + world.api.entrances.filter { $0.namespace == namespace }
   }
@@ -57,7 +57,7 @@ extension Overview {
     cards = docker.cards + cards
   }
 
-  /// Adds the health by which a terminal colors the map of a namespace.
+  /// Sets each card's health, which decides its color in a terminal.
   package mutating func addHealth(from world: World, namespace: String) {
     var known: [String: Health] = [:]
     for record in Self.records(of: world, in: namespace) {

@@ -105,7 +105,7 @@ extension Snapshot {
     if world.isLaboratory { return .packet }
     let hasWorkloads = Catalog.workloadKinds.contains { kind in
       world.api.store.tables[kind].records.contains {
-        !$0.namespace.isSystemNamespace && $0.key != ObjectKey("default", "kubernetes")
+        !$0.namespace.isSystemNamespace && !$0.isKubernetesService
       }
     }
     if hasWorkloads { return .objects }

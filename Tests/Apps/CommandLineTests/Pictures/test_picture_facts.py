@@ -71,11 +71,15 @@ def test_every_frame_agrees_with_the_model(path):
         check_changes(frame, before)
     if name == "flannel":
         # The path of a lost ping would give away the fault of a diagnosis task.
-        for task in ["lost-route", "stale-entry", "black-hole"]:
-            own = [frame for frame in seen if frame["step"]["id"] == task]
-            assert not own[0]["packet"].get("ping", {}).get("hops"), task
-            # The first of them is drawn in the Focus scene.
-            assert task == "lost-route" or own[-1]["packet"]["ping"]["answered"], task
+        for task in ["stale-entry", "black-hole"]:
+            own = [frame["packet"] for frame in seen if frame["step"]["id"] == task]
+            lost = own[0]["ping"]
+            assert (lost["hops"], lost["drops"], lost["result"]) == ([], [], "No reply."), task
+            assert own[-1]["ping"]["answered"], task
+        first, *_, last = (frame for frame in seen if frame["step"]["id"] == "lost-route")
+        assert "ping" not in first["packet"]
+        assert [link["kind"] for link in first["links"] if "count" in link] == ["blocked"]
+        assert [link["kind"] for link in last["links"] if "count" in link] == ["sends"]
         for task in ["route", "firewall", "host-gw", "snat"]:
             own = [frame for frame in seen if frame["step"]["id"] == task]
             assert [own[end]["packet"]["ping"]["answered"] for end in (0, -1)] == [False, True], task

@@ -231,6 +231,18 @@ def test_no_scene_shows_a_components_state_during_a_diagnosis(draw, session, com
     assert [card for card in shown if "state" in card or "health" in card] == []
 
 
+def test_map_inspect_and_details_withhold_a_stopped_component_until_it_is_repaired():
+    session, refusal = "lesson/architecture@etcd", "Finding the cause is up to you here."
+    with Web() as web:
+        for line in ["map cluster", "inspect etcd", "inspect kube-scheduler"]:
+            state = web.type(session, line)
+            assert refusal in json.dumps(state["turns"][-1]), line
+        for thing in ["Component etcd", "ControlPlane"]:
+            details = web.post("view", session=session, path=["frames", str(state["frames"][-1]["n"]), thing])
+            assert details["yaml"].startswith(refusal) and not details["why"], thing
+        assert "kube-apiserver" in json.dumps(web.type(session, "start etcd", "map cluster")["turns"][-1])
+
+
 def test_a_new_gateway_is_pending(draw):
     cards, _, _ = draw("echo", session="lesson/ingress@gateway")
     assert cards["Gateway default/public"]["health"] == "pending"

@@ -12,21 +12,21 @@ tracks:
     goal: interview
     lessons: [docker-and-kubernetes, workloads, manifests, selectors, services, architecture, ingress, images-and-containers,
               docker-in-practice, configuration-and-storage, persistent-volumes, dns-and-network-policy, pod-network, flannel,
-              load-balancers, scheduler, controller-manager, etcd, kubelet, monitoring, access-control, troubleshooting]
+              load-balancers, scheduler, controller-manager, etcd, kubelet, monitoring, access-control, troubleshooting, ship-your-app]
   - id: ckad
     title: {en: CKAD track, zh-Hans: CKAD 路线}
     goal: exam
     lessons: [docker-and-kubernetes, workloads, manifests, selectors, services, architecture, ingress, images-and-containers,
               docker-in-practice, configuration-and-storage, persistent-volumes, jobs-and-quotas, helm-and-kustomize,
               dns-and-network-policy, pod-network, scheduler, controller-manager, kubelet, monitoring, clusters, access-control,
-              cluster-maintenance, troubleshooting, exam-technique]
+              cluster-maintenance, troubleshooting, exam-technique, ship-your-app]
   - id: cka
     title: {en: CKA track, zh-Hans: CKA 路线}
     goal: exam
     lessons: [docker-and-kubernetes, workloads, manifests, selectors, services, architecture, ingress, configuration-and-storage,
               persistent-volumes, jobs-and-quotas, helm-and-kustomize, dns-and-network-policy, gateway-api, pod-network, flannel,
               load-balancers, scheduler, controller-manager, etcd, kubelet, monitoring, clusters, build-a-cluster, access-control,
-              cluster-maintenance, troubleshooting, exam-technique]
+              cluster-maintenance, troubleshooting, exam-technique, ship-your-app]
 lessons:
   - {id: docker-and-kubernetes, folder: 01-docker-and-kubernetes, title: {en: Docker and Kubernetes, zh-Hans: Docker 与 Kubernetes}, present: true, core: true}
   - {id: workloads, folder: 04-workloads, title: {en: Workloads and rollouts, zh-Hans: 工作负载与滚动更新}, present: true, core: true}
@@ -35,6 +35,7 @@ lessons:
   - {id: services, folder: 08-services, title: {en: Services, zh-Hans: Service}, present: true, core: true}
   - {id: architecture, folder: 03-architecture, title: {en: Cluster architecture, zh-Hans: 集群架构}, present: true, core: true}
   - {id: ingress, folder: 10-ingress, title: {en: Ingress and Gateway API, zh-Hans: Ingress 与 Gateway API}, present: true, core: true}
+  - {id: ship-your-app, folder: 31-ship-your-app, title: {en: Ship your own application, zh-Hans: 交付你自己的应用}, present: true, core: true}
   - {id: images-and-containers, folder: 02-images-and-containers, title: {en: Images and containers, zh-Hans: 镜像与容器}, present: true,
      group: &apps {en: Building and shipping apps, zh-Hans: 构建与交付应用}}
   - {id: docker-in-practice, folder: 28-docker-in-practice, title: {en: Docker in practice, zh-Hans: Docker 实战}, present: true, group: *apps}

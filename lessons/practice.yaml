@@ -328,3 +328,4 @@ interview:
   - 28-docker-in-practice/interview.yaml
   - 29-exam-technique/interview.yaml
   - 30-network-by-hand/interview.yaml
+  - 31-ship-your-app/interview.yaml

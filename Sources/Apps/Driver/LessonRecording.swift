@@ -33,6 +33,7 @@ package struct LessonRecording {
       rows += recorder.play(line, &session, at: now)
     }
     for (index, step) in lesson.steps.enumerated() {
+      if step.incident != nil { (session as? Walkthrough)?.currentTask?.solution.forEach(play) }
       for line in Self.lines(step, index, Self.answer(at: index, in: session), makesMistakes) {
         play(line)
       }
@@ -71,7 +72,7 @@ package struct LessonRecording {
     case .predict where !makesMistakes, .question where !makesMistakes: ["answer " + answer]
     case .predict(let question), .question(let question):
       ["kubectl get pods", "answer " + (index % 5 == 4 ? question.wrong.first ?? answer : answer)]
-    case .task(let task): (makesMistakes ? ["hint"] : []) + task.solution
+    case .task(let task): (makesMistakes && step.incident == nil ? ["hint"] : []) + task.solution
     }
   }
 }

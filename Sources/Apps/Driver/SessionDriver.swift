@@ -412,6 +412,7 @@ package final class SessionDriver<Front: FrontEnd> {
 
   /// Returns nil if the learner must be asked first.
   private func read(_ path: String) -> Admitted<ReadPolicy.Response>? {
+    if path == DocsRequest.faults, session.mode == .sandbox { return .faults(requestedAs: path) }
     if let page = DocsRequest(request: path) { return docs(page, requestedAs: path) }
     if let problem = writeFiles(requested: path) {
       return Admitted(failing: path, problem: problem)

@@ -153,7 +153,7 @@ package final class SessionFactory {
 
   private func sandbox(_ start: SessionStart, _ path: String) throws -> any Session {
     let world: LessonStart = try Self.world(of: start, path)
-    return world.sandbox(start.settings, isManual: start.setup["manual"] == true)
+    return SandboxSession(world.sandbox(start.settings, isManual: start.setup["manual"] == true))
   }
 
   package static func world(of start: SessionStart, _ path: String) throws -> LessonStart {

@@ -28,7 +28,9 @@ struct ViewChoice: Sendable {
   private var stage = Stage()
 
   init(_ session: any Session, after previous: (any Session, ViewChoice)?) {
-    guard let (earlier, old) = previous, earlier.itemIndex == session.itemIndex else {
+    guard let (earlier, old) = previous, earlier.itemIndex == session.itemIndex,
+      earlier.hiddenSetups == session.hiddenSetups
+    else {
       self.init(opening: session)
       return
     }

@@ -53,7 +53,7 @@ package struct ViewFrame: Sendable {
   /// The snapshot whose world is shown.
   package var snapshot: Snapshot { session.console.snapshot }
   /// The snapshot of the previous frame.
-  package var previousSnapshot: Snapshot? { earlier?.console.snapshot }
+  package var previousSnapshot: Snapshot? { startsIncident ? nil : earlier?.console.snapshot }
   package var language: Language { session.sessionSettings.language }
 
   /// The scene to show: never `docker`, which is a variant of `cluster`.
@@ -169,6 +169,7 @@ package struct ViewFrame: Sendable {
 
   /// The state from which this frame's visible changes start; nil if a hidden setup came between.
   private var visibleStart: (any Session)? {
+    if startsIncident { return nil }
     guard earlier?.itemIndex != session.itemIndex else { return earlier }
     return session.asLesson?.beforeAutostart ?? (hasHiddenSetup ? nil : earlier)
   }
@@ -226,6 +227,10 @@ package struct ViewFrame: Sendable {
     guard let earlier, earlier.itemIndex != session.itemIndex else { return previousSnapshot }
     let step = session.asLesson?.lessonPosition?.lesson.steps[session.itemIndex]
     return step == nil || step?.world != nil ? nil : previousSnapshot
+  }
+
+  private var startsIncident: Bool {
+    earlier.map { $0.hiddenSetups != session.hiddenSetups } ?? false
   }
 
   /// True when the input began a step or a question whose setup the learner does not see.

@@ -31,6 +31,13 @@ extension Console {
     beginChanges()
   }
 
+  /// Keeps `map` and repeated commands from marking what a hidden command has changed.
+  package mutating func forgetComparisons() {
+    debugger.mapHistory = []
+    debugger.traceWalk = nil
+    outputHistory = OutputHistory()
+  }
+
   /// Records the line in the foreground when it has ended, or was ended by the console.
   mutating func rememberForegroundLine() {
     guard let (pid, before) = running.lineStart.foreground, let process = world.process(pid),

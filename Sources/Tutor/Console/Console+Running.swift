@@ -26,7 +26,7 @@ extension Console {
         return .finished
       case .looking(let look):
         if let result = advance(look) { return result }
-      case .saving(let saving): return .wantsFile(saving.target)
+      case .saving(let saving): return .wantsFile(saving.request)
       case .program(let pid):
         if let result = advance(pid, slice) { return result }
       case .settling(let latest):

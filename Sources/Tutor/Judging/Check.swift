@@ -7,7 +7,7 @@ package struct Check: Sendable {
   /// The types that validate their own fields. The first that recognizes an entry decodes it.
   private static let stateTypes: [any CheckType.Type] = [
     UnchangedCheck.self, MatchesCheck.self, PermissionsUnchangedCheck.self, PermissionsCheck.self,
-    RolledOutCheck.self, GoneCheck.self, HappenedCheck.self,
+    RolledOutCheck.self, GoneCheck.self, HappenedCheck.self, ServesCheck.self,
   ]
   /// The types from lesson format 1. Each of them accepts and ignores the options of the others.
   private static let basicTypes: [any CheckType.Type] = [
@@ -22,7 +22,7 @@ package struct Check: Sendable {
   /// The YAML that the check was decoded from.
   private let source: Value
 
-  private init(_ body: any CheckType, source: Value) {
+  init(_ body: any CheckType, source: Value) {
     self.body = body
     self.source = source
   }

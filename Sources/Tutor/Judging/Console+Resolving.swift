@@ -74,7 +74,7 @@ extension Console {
   /// - Parameter lists: `containers`, `initContainers` or both.
   func containers(of record: any Record, in lists: [String]) -> [ResolvedContainer] {
     guard let path = record.podSpecPath, let spec = record.tree[path] else { return [] }
-    return lists.flatMap(spec.list).map {
+    return lists.flatMap(spec.list(_:)).map {
       ResolvedContainer(container: $0, podSpec: spec, namespace: record.namespace, console: self)
     }
   }
@@ -109,7 +109,7 @@ extension Console {
   // MARK: Workloads
 
   /// The topmost controller of an object, such as a pod's Deployment; the object itself if it has none.
-  private func workload(of record: any Record) -> any Record {
+  func workload(of record: any Record) -> any Record {
     var top = record
     // Owner references can form a cycle.
     for _ in 0..<4 {

@@ -39,6 +39,10 @@ package enum PathStep {
 }
 
 extension Value {
+  /// Empty if there is no such value.
+  package func text(at path: String) -> String { value(at: path)?.brief ?? "" }
+  package func list(at path: String) -> [Value] { value(at: path)?.array ?? [] }
+
   /// The value at a path of `PathStep`s.
   package func value(at path: String) -> Value? {
     PathStep.all(in: path).reduce(self) { (here: Value?, step: PathStep) -> Value? in

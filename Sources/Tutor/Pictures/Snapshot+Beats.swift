@@ -109,7 +109,9 @@ extension Snapshot {
     let new: Value = record.tree
     guard new.value(at: ".spec.template") != old.value(at: ".spec.template") else { return nil }
     let images: (Value) -> [String] = { tree in
-      tree.list(".spec.template.spec.containers").map { Card.Fact(image: $0.text(".image")).text }
+      tree.list(at: ".spec.template.spec.containers").map {
+        Card.Fact(image: $0.text(at: ".image")).text
+      }
     }
     let added: String? = images(new).first { !images(old).contains($0) }
     return added.map { Text($0, " " + $0) } ?? Text("a new revision", "新的修订版本")

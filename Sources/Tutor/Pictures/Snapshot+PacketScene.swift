@@ -45,7 +45,7 @@ extension Snapshot {
       "position": .int(0),
     ]
     tree["ping"] = pings.compactMap { path(of: $0, hasOpenTask: hasOpenTask) }
-      .max { $0.list(".hops").count < $1.list(".hops").count }
+      .max { $0.list(at: ".hops").count < $1.list(at: ".hops").count }
     return tree
   }
 
@@ -65,14 +65,14 @@ extension Snapshot {
     var tree: Value = TraceWalk(trace.withoutResolutions, fabric, title: title, destination: nil)
       .tree(language, containers: world.dockerContainers)
     // Later drops follow from the first, as when the error about it is discarded.
-    tree["drops"] = .array(Array(tree.list(".drops").prefix(1)))
+    tree["drops"] = .array(Array(tree.list(at: ".drops").prefix(1)))
     if hidesCauses, !isAnswered {
       // The path would give away the cause.
       tree["hops"] = []
       tree["drops"] = []
       tree["count"] = 0
     }
-    let drop: Value? = hasOpenTask ? nil : tree.list(".drops").first
+    let drop: Value? = hasOpenTask ? nil : tree.list(at: ".drops").first
     let result: Text = isAnswered ? reply(in: trace, hasOpenTask: hasOpenTask) : loss(at: drop)
     tree["result"] = .string(result[language])
     tree["hasOpenTask"] = .bool(hasOpenTask)
@@ -90,8 +90,8 @@ extension Snapshot {
   /// - Parameter drop: an entry of a trace's `drops`; nil to name no cause.
   private func loss(at drop: Value?) -> Text {
     guard let drop else { return Text("No reply.", "没有应答。") }
-    let host: String = drop.text(".host")
-    let reason: String = drop.text(".reason")
+    let host: String = drop.text(at: ".host")
+    let reason: String = drop.text(at: ".reason")
     return Text("No reply. Dropped on \(host): \(reason).", "没有应答。在 \(host) 被丢弃：\(reason)。")
   }
 }

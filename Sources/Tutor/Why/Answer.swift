@@ -142,6 +142,15 @@ package struct Answer: Hashable, Sendable {
     return (isLimited ? Answer(chain: chain.dropLast()) : self).withoutFix.summary(language)
   }
 
+  /// The distinct sentences from the root to the symptom. A longer chain loses its middle.
+  package func spread(_ language: Language, atMost limit: Int) -> [String] {
+    var seen: Set<Text> = []
+    let sentences: [String] = chain.reversed().filter { seen.insert($0.sentence).inserted }.map {
+      String(Self.sentence($0.sentence, language).dropLast())
+    }
+    return sentences.dropLast().prefix(limit - 1) + sentences.suffix(1)
+  }
+
   /// True if the chain ends in a symptom, so the cause is unknown.
   private var isCauseUnknown: Bool { severity == .fault && root.isSymptom }
 

@@ -73,6 +73,7 @@ types:
     - {<<: *traffic, egress!: string}
     - {permissions!: string, exactly: [string], atLeast: [string], atMost: [string], unchanged: boolean}
     - {rolledOut!: string, replicas: amount}
+    - {serves!: string, contains: word, despite: {$enum: [rollout, node-loss]}}
     - {gone!: string, namespace: string, selector: string}
     - {happened!: [{created: string, changed: string, deleted: string, namespace: string, selector: string, matches: anything}]}
     - {routes!: string, host: string, under: lines, except: lines, matches!: anything}
@@ -106,6 +107,7 @@ types:
     points: 0..20
     checks: [{$any: [{goal!: text, when!: [check]}, check]}]
     verify: string
+    incident: string
     waive: {$map: string}
     solution: lines
     others: [lines]
@@ -392,17 +394,20 @@ descriptions:
     points: "The points for solving the task. Default: 4."
     checks: >-
       The state to reach, as goals or plain checks. For a plain check, kubestep generates the goal's statement. Required unless the task has
-      `verify`.
+      `verify` or `incident`.
     checks.goal: A one-line statement for the checklist that `done` shows.
     checks.when: The checks that must hold to meet the goal.
     verify: >-
       Instead of `checks`, a shell script that runs in a new shell when the learner types `done`, for up to 5 simulated minutes. If it exits
       with 0, the task is solved, the script's changes stay, and `undo` cannot go back past that point. Otherwise its changes are discarded,
       and its last 15 lines of output are shown. The task cannot have `others` or `attempts`.
+    incident: >-
+      Instead of `checks`, `solution` and `hints`, the URL of an application to break with a fault from
+      [`incidents.yaml`](lesson-files.md#incidents). The learner must bring the same responses back.
     waive: &waive The variations and shared guards that do not apply to the task, each with your reason.
     solution: >-
       Commands that solve the task, which the tutor also shows as the last hint. A line that only edits a file, with `sed -i` or `echo …
-      >>`, is shown as the resulting file. Required unless the task has `verify`.
+      >>`, is shown as the resulting file. Required unless the task has `verify` or `incident`.
     others: &others Other solutions for `kubestep check` to try. The shared guards allow whatever these solutions do.
     hints: The task's hints.
     hints.id: The hint's ID. The subsection `hint ID` of the step's text holds its wording.
@@ -514,6 +519,10 @@ descriptions:
       Examines the permissions of `user/NAME`, `group/NAME` or `NAMESPACE:sa/NAME`, with `exactly`, `atLeast`, `atMost` or `unchanged`.
       Write each rule as `VERBS RESOURCES [named NAMES] [in NAMESPACE]`.
     rolledOut: Holds if all pods of this workload are updated and ready.
+    serves: Holds if all of 12 requests for this URL succeed, whichever objects serve them. With `contains`, each response must have that text.
+    despite: >-
+      With `serves`, what the application must also survive in a copy of the world. With `rollout`, no request may fail while its workloads
+      restart. With `node-loss`, none may fail a minute after any one of its nodes is unplugged.
     gone: Holds if objects of this kind matched at the start of the task, and all of them are deleted.
     happened: Holds if these API writes happened in this order. Each has one of `created`, `changed` and `deleted`.
     happened.created: The object that must be created, as `[NAMESPACE:]KIND[/NAME]`.
@@ -530,7 +539,7 @@ descriptions:
       `matches`.
     grantsOnlyTo: Holds if only these have gained permissions since the task began, among the users, groups and ServiceAccounts in bindings.
     equals: The value that an `object`, `count`, `output` or `lines` check must find.
-    contains: Text that the value of an `object`, `count`, `output` or `lines` check must contain.
+    contains: Text that the value of an `object`, `count`, `output`, `lines` or `serves` check must contain.
     exists: Whether the object or the field must be present (`true`) or absent (`false`).
     atLeast: The lower bound of a number. With `ingress`, `egress` or `permissions`, the rules that must all be allowed.
     atMost: The upper bound of a number. With `ingress`, `egress` or `permissions`, the rules beyond which nothing may be allowed.

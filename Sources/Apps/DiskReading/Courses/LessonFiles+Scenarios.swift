@@ -4,7 +4,11 @@ import LessonContent
 extension LessonFiles {
   /// The files of a folder or a zip.
   init(folder: String, isStrict: Bool = false) {
-    self.init(root: folder, isStrict: isStrict) { CourseDisk.read($0, in: folder) }
+    self.init(root: folder, isStrict: isStrict) { path in
+      // A course without faults of its own has those of the built-in course.
+      let builtIn: String? = path == FaultTable.path ? CourseFolder.builtInPath : nil
+      return CourseDisk.read(path, in: folder) ?? builtIn.flatMap { CourseDisk.read(path, in: $0) }
+    }
     list = { CourseDisk.list($0, in: folder) }
     folderFilter = { [plain = self] in WorldFolderRules($0, in: plain, isBuild: $1).reason(toOmit:)
     }

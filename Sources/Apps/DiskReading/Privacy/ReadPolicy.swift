@@ -1,6 +1,7 @@
 import AppSupport
 import Cluster
 import Console
+import CourseFormat
 import Judging
 import LessonContent
 import Lessons
@@ -163,6 +164,17 @@ extension Admitted<ReadPolicy.Response> {
   /// A request that fails, and so reveals nothing.
   package init(failing request: String, problem: String) {
     self.init(ReadPolicy.Response(request: request, text: nil, problem: problem))
+  }
+
+  /// The faults of `incident`, which are part of the course.
+  package static func faults(requestedAs request: String) -> Self {
+    do {
+      let text: String = try CourseFiles.find(nil).text(FaultTable.path)
+      return Self(ReadPolicy.Response(request: request, text: text, problem: ""))
+    } catch {
+      let problem: String = ExitError(error).message
+      return Self(failing: request, problem: problem)
+    }
   }
 
   /// A page of `docs`, which is built from the course and not read from a file.

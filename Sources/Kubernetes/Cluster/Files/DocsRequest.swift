@@ -4,6 +4,9 @@ package struct DocsRequest: Sendable {
   /// No real path has this prefix.
   private static let prefix: String = "//docs "
 
+  /// The request for the faults of `incident`, which a transcript holds in the same way.
+  package static let faults: String = prefix + "/incidents.yaml"
+
   /// Empty for the list of topics.
   package let topic: String
 

@@ -43,6 +43,18 @@ extension World {
     return fileView(at: .workstation).node(at: absolutePath, files)?.text
   }
 
+  /// The workstation files that the simulation holds at or below a path, sorted. Their paths are
+  /// relative to it, so that of a single file is empty.
+  package func writtenFiles(at path: String) -> [(path: String, text: String)] {
+    if let text = writtenText(path) { return [("", text)] }
+    let absolutePath: String = FilePath.absolute(path, in: session(at: .workstation).folder)
+    return fileView(at: .workstation).names(in: absolutePath, files).sorted().flatMap { name in
+      writtenFiles(at: absolutePath + "/" + name).map {
+        ($0.path.isEmpty ? name : name + "/" + $0.path, $0.text)
+      }
+    }
+  }
+
   /// The path on the real disk for a workstation path, if it names the same file as `target`, which
   /// is relative to the home directory.
   package func diskPath(of path: String, savedAs target: String) -> String? {

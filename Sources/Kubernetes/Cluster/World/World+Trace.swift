@@ -32,7 +32,7 @@ extension World {
   /// Each starts when the previous one has ended, but at most 5 ms after it. Waiting for timeouts
   /// would sample a later and later world.
   package mutating func sample(_ command: [String], count: Int, from place: Place) -> [(
-    request: SentRequest, output: String
+    request: SentRequest, output: HostOutput
   )] {
     guard let namespace = prepareNetwork(for: command, at: place, cause: nil),
       let tool = command.first.flatMap(HostTools.find)
@@ -52,8 +52,10 @@ extension World {
       while isRunning(tool: number), advance() {}
     }
     return clients.compactMap { number in
-      guard let request = lastRequest(where: { $0.tool == number }) else { return nil }
-      return (request, network?.fabric.processes[number]?.output.text ?? "")
+      guard let request = lastRequest(where: { $0.tool == number }),
+        let process = network?.fabric.processes[number]
+      else { return nil }
+      return (request, process.output)
     }
   }
 

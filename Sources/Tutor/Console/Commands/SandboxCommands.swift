@@ -1,7 +1,7 @@
 import Messages
 
 extension Console {
-  /// The commands of the sandbox, whose session is the console itself.
+  /// The commands of the sandbox, and of a console that is a session by itself.
   package static let table = CommandTable<Console>(rows)
 
   private typealias Row = CommandTable<Console>.Row

@@ -13,9 +13,8 @@ struct HelpVerb: ConsoleVerb {
     "help [命令|all|debugger|keys]\n列出常用命令、说明某个命令，或列出全部命令、调试器命令、编辑按键。")
 
   private static let common: [String] = [
-    "map", "view", "why", "undo", "changes", "rewind", "forward", "basics", "lessons", "quiz",
-    "exam",
-    "help", "exit",
+    "map", "view", "why", "undo", "changes", "rewind", "forward", "incident", "basics", "lessons",
+    "quiz", "exam", "help", "exit",
   ]
 
   fileprivate static let debugger: [String] = [

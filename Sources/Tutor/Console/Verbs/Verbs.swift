@@ -35,7 +35,7 @@ package enum Verbs {
     FaultVerb.start,
     FaultVerb.crash, FaultVerb.hang, SlowVerb(), UnplugVerb(), PlugVerb(), PartitionVerb(),
     HealVerb(), SSHVerb(), CaptureVerb(), TraceVerb(), LoadVerb(), PlotVerb(), PlaceholderVerb(),
-    SaveVerb(), HistoryVerb(), BasicsVerb(), HelpVerb(),
+    IncidentVerb(), SaveVerb(), HistoryVerb(), BasicsVerb(), HelpVerb(),
   ]
 
   /// The verb that a line runs, if any. Where a verb shares its name with a Linux command, the

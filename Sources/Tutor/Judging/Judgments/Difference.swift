@@ -40,6 +40,8 @@ package struct Difference: Hashable, Sendable {
   var expectedValue: Text?
   /// The command that shows the difference, where the subject and the path imply none.
   var probe: Probe?
+  /// What the check saw, where running a command now would show something else.
+  var observed: GoalEvidence?
 
   init(
     _ subject: Subject = .cluster, path: String = "", expected: Text, found: Text,

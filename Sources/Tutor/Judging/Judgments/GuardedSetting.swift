@@ -69,7 +69,7 @@ struct GuardedSetting: Sendable {
 extension Record {
   fileprivate var images: [String] {
     guard let spec = podSpecPath.flatMap({ tree[$0] }) else { return [] }
-    return ["initContainers", "containers"].flatMap(spec.list).map { $0.text("image") }
+    return ["initContainers", "containers"].flatMap(spec.list(_:)).map { $0.text("image") }
   }
 
   fileprivate var hasReplicas: Bool { tree[["spec", "replicas"]] != 0 }

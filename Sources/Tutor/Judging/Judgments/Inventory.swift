@@ -98,7 +98,7 @@ extension Record {
 
   var hasPrivilegedContainer: Bool {
     guard let spec = podSpecPath.flatMap({ tree[$0] }) else { return false }
-    return ["initContainers", "containers"].flatMap(spec.list).contains {
+    return ["initContainers", "containers"].flatMap(spec.list(_:)).contains {
       $0[["securityContext", "privileged"]] == true
     }
   }

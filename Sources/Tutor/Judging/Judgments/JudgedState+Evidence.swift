@@ -15,6 +15,7 @@ extension JudgedState {
 
   /// Nil if no field and no simple command shows the difference.
   func evidence(of difference: Difference, hiding solution: [String]) -> GoalEvidence? {
+    if let observed = difference.observed { return observed }
     let expectation: Text? = difference.expectedValue.flatMap {
       $0.english.displayWidth > Self.longestValue
         ? nil : Text("expected: " + $0.english, "期望：" + $0.chinese)

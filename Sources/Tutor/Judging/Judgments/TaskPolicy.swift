@@ -52,6 +52,11 @@ package struct TaskPolicy: Sendable {
   /// The keys of `waive`.
   private var waivers: [String] = []
 
+  /// All guards, without a waiver.
+  package static let guarded = TaskPolicy()
+
+  private init() { isGuarded = true }
+
   /// - Parameter entries: the YAML of the task and of its faults, any of which may have `waive`.
   package init(_ entries: [Entry], isGuarded: Bool) throws(LessonProblem) {
     self.isGuarded = isGuarded

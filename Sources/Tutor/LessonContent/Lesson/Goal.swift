@@ -9,9 +9,15 @@ package struct Goal: Sendable {
   package let checks: [Check]
   package let line: Int?
 
+  init(_ text: Text, checks: [Check], line: Int? = nil) {
+    self.text = text
+    self.checks = checks
+    self.line = line
+  }
+
   /// Reads a list whose items are `{goal: TEXT, when: [CHECKS]}` or plain checks.
   static func list(_ entry: Entry?) throws(LessonProblem) -> [Goal] {
-    try entry?.list().mapping(Goal.init) ?? []
+    try entry?.list().mapping(Goal.init(_:)) ?? []
   }
 
   private init(_ entry: Entry) throws(LessonProblem) {

@@ -110,6 +110,8 @@ package struct Step: Sendable {
   package let isStandIn: Bool
   /// True if the learner is to find a cause, which `why` then withholds until the step is over.
   package let isDiagnosis: Bool
+  /// For a task that starts an incident, what to break and the faults to draw from.
+  package internal(set) var incident: (url: WebAddress, faults: FaultTable)?
   package var expectations = Expectations()
   package var scripts = StepScripts()
 

@@ -1,6 +1,7 @@
 import Answers
 import CourseFormat
 import Judging
+import Messages
 import Pictures
 import Snapshots
 
@@ -31,7 +32,7 @@ extension Step {
     hasTextResult = entry["result"]?.value == "text"
     result = hasTextResult ? nil : try entry["result"]?.framing()
     stage = try entry["stage"]?.framing()
-    isDiagnosis = try entry["diagnosis"]?.flag() ?? false
+    isDiagnosis = try entry["diagnosis"]?.flag() ?? (entry["incident"] != nil)
     expectations = try Expectations(entry)
     scripts = StepScripts(
       background: try entry["background"]?.string(), foreground: try entry["foreground"]?.string())
@@ -54,6 +55,12 @@ extension Step {
         throw entry.problem("a prediction needs an experiment: the commands that reveal the answer")
       }
       content = kind == .predict ? .predict(question) : .question(question)
+    case .task where entry["incident"] != nil:
+      try entry.only(Self.fields + ["points", "incident", "result"])
+      incident = (try entry.required("incident").webAddress(), try FaultTable(files))
+      // The drawn incident's task takes this one's place.
+      let goal = Goal(Text("The incident is resolved.", "故障已解决。"), checks: [.never], line: line)
+      content = .task(Task(goal: goal))
     case .task:
       try entry.only(
         Self.fields + [

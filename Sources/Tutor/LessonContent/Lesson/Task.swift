@@ -43,3 +43,12 @@ package struct Task: Sendable {
     return Judgment(of: copy.run(script: script, .separate), in: judged)
   }
 }
+
+extension Task {
+  /// A task with one goal and all shared guards.
+  init(goal: Goal, hints: [Hint] = [], solution: [String] = []) {
+    self.init(
+      goals: [goal], script: nil, hints: hints, solution: solution, alternativeSolutions: [],
+      attempts: [], policy: .guarded)
+  }
+}

@@ -15,6 +15,7 @@ package struct Attachments {
       let worlds: [Value] =
         ([definition] + items).compactMap { $0["world"] ?? $0["show"]?["world"] }
         + (definition["worlds"]?.object?.values ?? [])
+      if items.contains(where: { $0["incident"] != nil }) { paths.append(FaultTable.path) }
       for world in worlds { add(world, at: path, files, depth: 0) }
     }
     paths = Array(Set(paths)).sortedByBytes().filter(files.has)

@@ -45,7 +45,8 @@ extension LessonProof {
       if walkthrough.currentWalk?.autostarts == true {
         atStart.console = atStart.consoleAtStepStart
       }
-      checkClaims(step.needs, "needs", of: source, atStart, start)
+      // An incident has broken what its step needs.
+      if step.incident == nil { checkClaims(step.needs, "needs", of: source, atStart, start) }
       checkClaims(step.claims, "claims", of: source, atStart, start)
       if !options.isQuick { checkLive(of: step, atStart, language) }
       auditText(atStart) { $0.isEmpty || step.showsBeforeResult(part: $0) }
@@ -59,6 +60,7 @@ extension LessonProof {
         if !options.isQuick { checkWrongAnswers(question, step, walkthrough) }
         seconds = cleanSeconds
         play(question, step, &walkthrough)
+      case .task where step.incident != nil: playIncident(step, &walkthrough)
       case .task(let task):
         let start: Walkthrough = walkthrough
         if task.script != nil {
@@ -241,6 +243,19 @@ extension LessonProof {
   }
 
   // MARK: Tasks
+
+  private mutating func playIncident(_ step: Step, _ walkthrough: inout Walkthrough) {
+    guard walkthrough.phase == .working, let task = walkthrough.currentTask else {
+      return fail(
+        step.line,
+        "\(step.id): no incident can start, because its URL does not answer or no fault applies")
+    }
+    count("incidents")
+    for line in task.solution where walkthrough.phase == .working { walkthrough.type(line) }
+    if walkthrough.phase != .over {
+      fail(step.line, "\(step.id): the repair does not finish the task")
+    }
+  }
 
   private mutating func play(_ task: Task, _ step: Step, _ walkthrough: inout Walkthrough) {
     if task.checks.allHold(in: walkthrough.judged) {

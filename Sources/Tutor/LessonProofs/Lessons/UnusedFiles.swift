@@ -12,6 +12,7 @@ struct UnusedFiles {
   ]
   private static let courseNames: [String] = [
     "course.yaml", "practice.yaml", "glossary.yaml", "coverage.yaml", "claims.yaml",
+    FaultTable.path,
   ]
   private static let ignored: [String] = [
     ".*", "*~", "*.bak", "*.orig", "README*", "LICENSE*", "revisions", "search", "*.cast", "*.csv",

@@ -24,6 +24,8 @@ import Timeline
 package protocol Session: PromptSession, ReplayableSession {
   /// The picture for the step or the pause on the screen.
   var focus: Focus { get }
+  /// How often an incident has changed the world unseen. No picture may compare across that.
+  var hiddenSetups: Int { get }
   /// Nil unless the session is a lesson.
   var asLesson: (any LessonSession)? { get set }
   /// Nil unless the session is an exam.
@@ -32,6 +34,7 @@ package protocol Session: PromptSession, ReplayableSession {
 
 extension Session {
   package var focus: Focus { Focus() }
+  package var hiddenSetups: Int { 0 }
 
   package var asLesson: (any LessonSession)? {
     get { nil }

@@ -13,6 +13,7 @@ extension Walkthrough {
   /// Nil if the task has no solution, because the guards learn from the solutions which side
   /// effects are intended.
   func sharedGuards(of task: Task) -> SharedGuards? {
+    if let incident { return incident.guards }
     guard task.policy.isGuarded, !task.solution.isEmpty else { return nil }
     // The step's starting state as the author intended it, without the learner's earlier changes.
     let intended = DeferredConsole { [lesson, index, console] in

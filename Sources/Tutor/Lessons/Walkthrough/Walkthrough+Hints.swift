@@ -96,6 +96,9 @@ extension Walkthrough {
     }
     page { $0.verbatim(.text, "\n") }
     say(.hint, Text("Hint\(cost.english):", "提示\(cost.chinese)："))
+    if let incident, let index = Int(hint.id) {
+      return page { $0.show(hint: incident.fault.hints[index]) }
+    }
     guard !isHeadless, var blocks = text?.part("hint " + hint.id) else { return }
     if blocks.contains(where: { $0.inlines.contains(.code("undo")) }), !undoTakesBack(hint) {
       blocks = blocks.map { $0.replacing(.code("undo"), with: .code("reset")) }

@@ -16,7 +16,9 @@ import Timeline
 /// is resumed from another revision. A headless session replays for a grade and prints nothing.
 extension Walkthrough {
   package var currentWalk: Walk? { if case .walk(let walk) = step.content { walk } else { nil } }
-  var currentTask: Task? { if case .task(let task) = step.content { task } else { nil } }
+  package var currentTask: Task? {
+    if case .task(let task) = step.content { incident?.task ?? task } else { nil }
+  }
   var currentQuestion: Question? {
     switch step.content {
     case .predict(let question), .question(let question): question
@@ -85,6 +87,7 @@ extension Walkthrough {
   ///   - isUntouched: true if the learner has typed nothing yet, so that the world needs no check.
   mutating func enter(_ stepIndex: Int, afterLine: Bool = true, isUntouched: Bool = false) {
     index = stepIndex
+    incident = nil
     // A scenario's next step can continue an SSH session.
     if console.settings.homeHost == nil || !step.before.isEmpty { leaveMachines() }
     settleWorld()
@@ -102,12 +105,14 @@ extension Walkthrough {
       wasRebuilt = true
     }
     let isSetupIncomplete: Bool = takeSetupFailure()
+    let obstacle: Incident.Obstacle? = beginIncident()
     beginStep()
     if afterLine { page { $0.verbatim(.text, "\n") } }
     let autostarts: Bool = currentWalk?.autostarts == true
     showText()
     show(report, isFirst: !afterLine)
     if isSetupIncomplete { say(.hint, Text.incompleteSetup) }
+    if let obstacle { leaveUnchecked(obstacle) }
     if !autostarts { showPause() }
     if wasRebuilt {
       say(
@@ -227,6 +232,7 @@ extension Walkthrough {
         lesson: lesson.id, step: index + 1, of: lesson.steps.count, title: text?.title ?? "")
       page.show(opening, values)
     }
+    showAlert()
   }
 
   /// Shows the walk's current pause, if there is one, and what to type.

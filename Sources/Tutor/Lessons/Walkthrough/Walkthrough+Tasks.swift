@@ -71,6 +71,7 @@ extension Walkthrough {
     page { $0.verbatim(.text, "\n") }
     say(.right, Message("Solved.", "完成。", role: .success))
     show(part: "solved")
+    showPostmortem()
     sayDone()
   }
 
@@ -184,6 +185,7 @@ extension Walkthrough {
       $0.run(solution: task.solution)
       $0.page { $0.verbatim(.text, "\n") }
       $0.show(part: "solved")
+      $0.showPostmortem()
     }
     sayDone()
   }

@@ -37,7 +37,7 @@ extension Walkthrough {
       for (stepIndex, step) in lesson.steps.enumerated() where step.kind != .predict {
         let title: String = lesson.text(in: language).step(step.id)?.title ?? step.id
         let truth: String = score.steps[stepIndex].truth ?? ""
-        if case .task(let task) = step.content {
+        if case .task(let task) = step.content, step.incident == nil {
           page.say(.emphasis, "\(stepIndex + 1). \(title)")
           for line in task.solution { page.commandLine(line) }
           let opening: [Block] = lesson.text(in: language).step(step.id)?.opening ?? []

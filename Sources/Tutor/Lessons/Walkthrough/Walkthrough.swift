@@ -41,7 +41,7 @@ package enum Handover: Hashable, Sendable {
 /// - Moving between steps: `Steps` (start here), `Parts`, `Route`, `Resuming`.
 /// - Walks: `Walks`, `Hops`, `Pauses`, `Stops`, `PausedChange`, `Output`.
 /// - Questions: `Answers`, `Explanation`.
-/// - Tasks: `Tasks`, `Guards`, `Hints`, `Scripts`, `Waiting`, `Placeholders`, `Why`.
+/// - Tasks: `Tasks`, `Guards`, `Hints`, `Incidents`, `Scripts`, `Waiting`, `Placeholders`, `Why`.
 /// - Leaving the current step: `Previous`, `Visits`, `Study`.
 /// - Commands and text: `Commands`, `Guidance`, `Lists`, `Details`, `Losses`, `Pages`,
 ///   `Withholding`.
@@ -82,6 +82,10 @@ package struct Walkthrough: Sendable {
   var consolesByWorldName: [String: Console]
   package internal(set) var guards = TaskGuards()
   package internal(set) var hints = HintState()
+  /// The current step's incident.
+  @Shared var incident: Incident?
+  /// The IDs of the faults of the incidents so far, oldest first.
+  var incidentFaults: [String] = []
   var stoppedClock = StoppedClock()
   var advice = Advice()
   @Shared var closedQuestion: ClosedQuestion?

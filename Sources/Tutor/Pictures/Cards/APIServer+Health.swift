@@ -16,12 +16,14 @@ extension APIServer {
       guard node.isMarkedReady else { return .down }
       return node.spec.unschedulable ? .pending : .ok
     case is Object<Job>:
-      let conditions: [Value] = record.tree.list(".status.conditions")
-      let types: [String] = conditions.filter { $0["status"] == "True" }.map { $0.text(".type") }
+      let conditions: [Value] = record.tree.list(at: ".status.conditions")
+      let types: [String] = conditions.filter { $0["status"] == "True" }.map {
+        $0.text(at: ".type")
+      }
       if types.contains("Failed") { return .down }
       return types.contains("Complete") ? .ok : .pending
     case is Object<Ingress>:
-      return record.tree.list(".status.loadBalancer.ingress").isEmpty ? .pending : nil
+      return record.tree.list(at: ".status.loadBalancer.ingress").isEmpty ? .pending : nil
     case let object as CustomObject:
       if let health = health(ofGatewayObject: object) { return health }
     default: break
@@ -34,7 +36,7 @@ extension APIServer {
     let phases: [String: Health] = [
       "Lost": .down, "Failed": .down, "Pending": .pending, "Released": .pending, "Bound": .ok,
     ]
-    return phases[record.tree.text(".status.phase")]
+    return phases[record.tree.text(at: ".status.phase")]
   }
 
   /// Health follows the status text. A pod that keeps restarting after exit code 0 is therefore
@@ -57,7 +59,7 @@ extension APIServer {
   private func health(ofGatewayObject object: CustomObject) -> Health? {
     guard let reason = object.gatewayReason(self) else {
       let isGateway: Bool = object.resource.kind == "Gateway"
-      return isGateway && object.tree.list(".status.addresses").isEmpty ? .pending : nil
+      return isGateway && object.tree.list(at: ".status.addresses").isEmpty ? .pending : nil
     }
     switch reason.rule {
     // A new Gateway's conditions have this reason until its controller has seen it.
@@ -86,7 +88,9 @@ extension Record {
   }
 
   /// The conditions that an HTTPRoute has from all of its Gateways.
-  var routeConditions: [Value] { tree.list(".status.parents").flatMap { $0.list(".conditions") } }
+  var routeConditions: [Value] {
+    tree.list(at: ".status.parents").flatMap { $0.list(at: ".conditions") }
+  }
 }
 
 extension [Value] {
@@ -94,7 +98,7 @@ extension [Value] {
   var failedCondition: String? {
     // `Conflicted=False` is the healthy value.
     let failed: Value? = first { $0["status"] == "False" && $0["type"] != "Conflicted" }
-    return failed.map { $0.text(".type") + "=False" }
+    return failed.map { $0.text(at: ".type") + "=False" }
   }
 }
 

@@ -16,9 +16,10 @@ extension Illustrator {
     var file = Card("", title, id: "File \(name)@\(place.machineName)")
     file.facts = facts(ofCertificate: content)
     let tree: Value = (try? Manifest(yamlFile: content))?.documents.first?.value ?? .null
-    let users: [Value] = tree.list(".users")
+    let users: [Value] = tree.list(at: ".users")
     file.parts = limited(users, keeping: { _ in false }) { (user: Value) -> Card in
-      var card = Card("user", user.text(".name"), id: "User \(user.text(".name")) of \(file.id)")
+      var card = Card(
+        "user", user.text(at: ".name"), id: "User \(user.text(at: ".name")) of \(file.id)")
       card.facts = facts(ofEncodedCertificate: user["user"]?["client-certificate-data"])
       if user["user"]?["token"] != nil { card.tag(["token"]) }
       return card

@@ -58,32 +58,36 @@ extension Illustrator {
       .sorted(namespace: record.namespace) { $0.name.hasPrefix(record.name + ".") }
     let trees: [Value] = events.map { $0.tree }
     let last: Value? = trees.last {
-      $0.text(".type") == "Warning" && $0.text(".involvedObject.uid") == record.uid
+      $0.text(at: ".type") == "Warning" && $0.text(at: ".involvedObject.uid") == record.uid
     }
     guard let last, card.health != .ok else { return }
-    card.note(last.text(".reason"), last.text(".message").truncated(to: 160), tone: .mismatch)
+    card.note(
+      last.text(at: ".reason"), last.text(at: ".message").truncated(to: 160), tone: .mismatch)
   }
 
   private func addVersions(of record: any Record, to card: inout Card) {
     let tree: Value = record.tree
-    card.note("kubelet", tree.text(".status.nodeInfo.kubeletVersion"))
-    for version in tree.list(".spec.versions") where card.kind == "CustomResourceDefinition" {
+    card.note("kubelet", tree.text(at: ".status.nodeInfo.kubeletVersion"))
+    for version in tree.list(at: ".spec.versions") where card.kind == "CustomResourceDefinition" {
       let isServed: Bool = version["served"] == .bool(true)
       let isDeprecated: Bool = version["deprecated"] == .bool(true)
       let state: String = isDeprecated ? say("deprecated", "已弃用") : say("served", "提供服务")
       if isServed {
-        card.note(version.text(".name"), state, tone: isDeprecated ? nil : .match)
+        card.note(version.text(at: ".name"), state, tone: isDeprecated ? nil : .match)
       } else {
-        card.note(version.text(".name"), say("not served", "不再提供"), tone: .mismatch)
+        card.note(version.text(at: ".name"), say("not served", "不再提供"), tone: .mismatch)
       }
     }
     guard record is CustomObject else { return }
-    card.note(say("written as", "写入时的版本"), tree.text(".metadata.managedFields[0].apiVersion"))
+    card.note(say("written as", "写入时的版本"), tree.text(at: ".metadata.managedFields[0].apiVersion"))
     let definition: Value =
       self.record(withID: "CustomResourceDefinition " + record.resource.groupResource)?.tree
       ?? .null
-    let served: [Value] = definition.list(".spec.versions").filter { $0["served"] == .bool(true) }
-    card.note(say("readable as", "可读取的版本"), served.map { $0.text(".name") }.joined(separator: ", "))
+    let served: [Value] = definition.list(at: ".spec.versions").filter {
+      $0["served"] == .bool(true)
+    }
+    card.note(
+      say("readable as", "可读取的版本"), served.map { $0.text(at: ".name") }.joined(separator: ", "))
   }
 
   /// Reads a static pod's images from its manifest, which exists even while the pod does not.
@@ -93,7 +97,7 @@ extension Illustrator {
       let content = text(ofFile: "/etc/kubernetes/manifests/\(name).yaml", at: .host(host)),
       let pod = (try? Manifest(yamlFile: content))?.documents.first?.value
     else { return [] }
-    return pod.list(".spec.containers").map { Card.Fact(image: $0.text(".image")) }
+    return pod.list(at: ".spec.containers").map { Card.Fact(image: $0.text(at: ".image")) }
   }
 
   /// Adds a CronJob's last six scheduled times since its oldest Job, and whether each has a Job.

@@ -31,8 +31,9 @@ extension Illustrator {
       card.note("", say("request refused", "请求被拒绝"), tone: .mismatch)
     }
     if wants(.images, or: isRolling || [.pulling, .waiting].contains(change)), card.parts.isEmpty {
-      card.facts += (tree.list(".spec.containers") + tree.list(".spec.template.spec.containers"))
-        .map { Card.Fact(image: $0.text(".image")) }
+      card.facts +=
+        (tree.list(at: ".spec.containers") + tree.list(at: ".spec.template.spec.containers"))
+        .map { Card.Fact(image: $0.text(at: ".image")) }
     }
     addDetails(of: record, to: &card)
     let isAboutLabels: Bool = ["NetworkPolicy", "Namespace"].contains(card.kind)
@@ -43,7 +44,7 @@ extension Illustrator {
       + (Self.fields[card.kind] ?? []).filter({ !framing.fields.contains($0) })
     {
       // An annotation of a Secret can hold a copy of its data.
-      let text: String = card.kind == "Secret" && path != ".type" ? "" : tree.text(path)
+      let text: String = card.kind == "Secret" && path != ".type" ? "" : tree.text(at: path)
       let keys: [Substring] = path.split(separator: ".")
       let isVague: Bool = ["name", "cpu", "memory"].contains(keys.last)
       // Label `requests.storage` as `requests`, because storage is a volume's only resource.
@@ -119,12 +120,13 @@ extension Illustrator {
         selector.map { kind + " " + ($0.requirements?.isEmpty == true ? "*" : $0.text) }
       }
       let except: String = peer.tree.words(".ipBlock.except")
-      return parts.joined(separator: " + ") + peer.tree.text(".ipBlock.cidr")
+      return parts.joined(separator: " + ") + peer.tree.text(at: ".ipBlock.cidr")
         + (except.isEmpty ? "" : say(" except ", " 除 ") + except)
     }
     let numbers: [String] = ports.map(\.tree).map { port in
-      [port.text(".port"), port.text(".endPort")].filter { !$0.isEmpty }.joined(separator: "-")
-        + "/" + port.text(".protocol")
+      [port.text(at: ".port"), port.text(at: ".endPort")].filter { !$0.isEmpty }.joined(
+        separator: "-")
+        + "/" + port.text(at: ".protocol")
     }
     return (names.isEmpty ? say("anywhere", "任意位置") : names.joined(separator: say(" or ", " 或 ")))
       + (numbers.isEmpty ? "" : say(" on ", "，端口 ") + numbers.joined(separator: ", "))
@@ -137,16 +139,16 @@ extension Illustrator {
     case "Service":
       let endpoint: String = record.statusSummary
       card.note(endpoint.hasPrefix("NodePort") ? "" : "LoadBalancer", endpoint)
-      for port in tree.list(".spec.ports") where wants(.addresses) {
-        card.note("port", port.text(".port"))
-        card.note("targetPort", port.text(".targetPort"))
+      for port in tree.list(at: ".spec.ports") where wants(.addresses) {
+        card.note("port", port.text(at: ".port"))
+        card.note("targetPort", port.text(at: ".targetPort"))
       }
     case "Ingress", "Gateway": card.parts = listenerCards(of: record)
     case "HTTPRoute": break
-    case "ClusterRole" where wants(.plain) && tree.list(".rules").count > 7:
-      card.state = "\(tree.list(".rules").count)" + say(" rules", " 条规则")
+    case "ClusterRole" where wants(.plain) && tree.list(at: ".rules").count > 7:
+      card.state = "\(tree.list(at: ".rules").count)" + say(" rules", " 条规则")
     case "Role", "ClusterRole":
-      for rule in tree.list(".rules") {
+      for rule in tree.list(at: ".rules") {
         let targets: [String] = [".resources", ".nonResourceURLs", ".resourceNames"].map(rule.words)
         let text: String = targets.filter { !$0.isEmpty }.joined(separator: " ")
         card.note(
@@ -164,7 +166,7 @@ extension Illustrator {
       }
     case "HorizontalPodAutoscaler":
       let source =
-        tree.text(".spec.metrics[0].type") == "Resource" ? "resource" : "containerResource"
+        tree.text(at: ".spec.metrics[0].type") == "Resource" ? "resource" : "containerResource"
       let metric: Value = tree.value(at: ".spec.metrics[0].\(source)") ?? .null
       guard let target = metric.value(at: ".target.averageUtilization")?.int, target > 0,
         !wants(.plain)
@@ -175,9 +177,9 @@ extension Illustrator {
         .int
       let text = "\(now?.description ?? "?")%/\(target)%"
       let share = Int((now ?? 0).percent(of: target))
-      card.facts.append(Card.Fact(label: metric.text(".name"), text: text, meter: [share]))
+      card.facts.append(Card.Fact(label: metric.text(at: ".name"), text: text, meter: [share]))
     case "PersistentVolume":
-      card.note("reclaim", tree.text(".spec.persistentVolumeReclaimPolicy"))
+      card.note("reclaim", tree.text(at: ".spec.persistentVolumeReclaimPolicy"))
       let terms: String = ".spec.nodeAffinity.required.nodeSelectorTerms"
       card.note(say("only on", "仅限"), tree.words(terms + "[0].matchExpressions[0].values"))
     case "NetworkPolicy":
@@ -220,7 +222,5 @@ extension Card.Fact {
 }
 
 extension Value {
-  func text(_ path: String) -> String { value(at: path)?.brief ?? "" }
-  func list(_ path: String) -> [Value] { value(at: path)?.array ?? [] }
-  func words(_ path: String) -> String { list(path).map(\.brief).joined(separator: ", ") }
+  func words(_ path: String) -> String { list(at: path).map(\.brief).joined(separator: ", ") }
 }

@@ -61,7 +61,7 @@ extension Illustrator {
       guard balancer.address != nil, !wants(.plain) else { return card }
       let nodes = balancer.nodes.compactMap { world.api.store.get(Node.self, ObjectKey("", $0)) }
       let service: Object<Service>? = world.api.store.get(Service.self, balancer.service)
-      let isLocal: Bool = service?.tree.text(".spec.externalTrafficPolicy") == "Local"
+      let isLocal: Bool = service?.tree.text(at: ".spec.externalTrafficPolicy") == "Local"
       let ready: Set<String> =
         world.api.readyEndpoints(in: balancer.service.namespace)[
           "Service " + balancer.service.text] ?? []

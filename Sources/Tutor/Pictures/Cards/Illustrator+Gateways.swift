@@ -10,14 +10,16 @@ extension Illustrator {
   /// Empty for any object other than a Gateway.
   func listenerCards(of gateway: any Record) -> [Card] {
     let tree: Value = gateway.tree
-    return limited(tree.list(".spec.listeners"), keeping: { _ in false }) { listener in
-      let name: String = listener.text(".name")
+    return limited(tree.list(at: ".spec.listeners"), keeping: { _ in false }) { listener in
+      let name: String = listener.text(at: ".name")
       var card = Card(say("listener", "监听器"), name, id: "Listener \(gateway.key.text)/\(name)")
-      card.state = listener.text(".protocol") + " :" + listener.text(".port")
-      card.note("", listener.text(".hostname"))
-      card.note(say("routes from", "路由来源"), listener.text(".allowedRoutes.namespaces.from"))
-      let status: Value? = tree.list(".status.listeners").first { $0.text(".name") == name }
-      guard let conditions = status?.list(".conditions"), !snapshot.hidesCauses else { return card }
+      card.state = listener.text(at: ".protocol") + " :" + listener.text(at: ".port")
+      card.note("", listener.text(at: ".hostname"))
+      card.note(say("routes from", "路由来源"), listener.text(at: ".allowedRoutes.namespaces.from"))
+      let status: Value? = tree.list(at: ".status.listeners").first { $0.text(at: ".name") == name }
+      guard let conditions = status?.list(at: ".conditions"), !snapshot.hidesCauses else {
+        return card
+      }
       let failure: String? = conditions.failedCondition
       card.health = failure == nil ? .ok : .down
       card.note("", failure ?? "", tone: .mismatch)

@@ -122,11 +122,12 @@ extension Illustrator {
   private func serves(_ pod: Object<Pod>, _ entrance: any Record) -> Bool {
     let arguments: [String] = pod.spec.containers.flatMap(\.args)
     guard entrance is Object<Ingress> else {
-      return arguments.contains("--gatewayclass=" + entrance.tree.text(".spec.gatewayClassName"))
+      return arguments.contains(
+        "--gatewayclass=" + entrance.tree.text(at: ".spec.gatewayClassName"))
     }
-    let name: String = entrance.tree.text(".spec.ingressClassName")
+    let name: String = entrance.tree.text(at: ".spec.ingressClassName")
     guard let type = record(withID: "IngressClass " + name) else { return false }
-    return arguments.contains("--controller-class=" + type.tree.text(".spec.controller"))
+    return arguments.contains("--controller-class=" + type.tree.text(at: ".spec.controller"))
   }
 
   private func placeInNamespace(_ record: any Record, _ graph: inout CardGraph) {

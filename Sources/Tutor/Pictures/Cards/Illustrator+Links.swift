@@ -36,22 +36,26 @@ extension Illustrator {
       }
     case "HorizontalPodAutoscaler":
       let target: Value = tree["spec"]?["scaleTargetRef"] ?? .null
-      card.children = link(target.text(".kind"), target.text(".name"), in: namespace)
+      card.children = link(target.text(at: ".kind"), target.text(at: ".name"), in: namespace)
     case "PersistentVolumeClaim":
       let users = pods.filter { ($0 as? Object<Pod>)?.claimNames.contains(record.name) == true }
       card.note(say("used by", "使用者"), users.map(\.name).joined(separator: " "))
-      if !wants(.plain) { card.children = link("pv", tree.text(".spec.volumeName"), in: "") }
+      if !wants(.plain) { card.children = link("pv", tree.text(at: ".spec.volumeName"), in: "") }
     case "RoleBinding", "ClusterRoleBinding":
-      let role: String = tree.text(".roleRef.kind")
-      card.children = link(role, tree.text(".roleRef.name"), in: role == "Role" ? namespace : "")
-      let names: [String] = tree.list(".subjects").map { $0.text(".kind") + " " + $0.text(".name") }
+      let role: String = tree.text(at: ".roleRef.kind")
+      card.children = link(
+        role, tree.text(at: ".roleRef.name"), in: role == "Role" ? namespace : "")
+      let names: [String] = tree.list(at: ".subjects").map {
+        $0.text(at: ".kind") + " " + $0.text(at: ".name")
+      }
       var holders = Card("", names.joined(separator: ", "), id: "Subjects " + card.id)
       holders.children = [card.reached(by: "", .uses)]
       if !names.isEmpty { return [holders] }
     case "Ingress", "HTTPRoute": card.children = backends(of: record)
     case "Gateway":
-      for condition in tree.list(".status.conditions") where condition.text(".status") == "True" {
-        card.note("", condition.text(".type"), tone: .match)
+      for condition in tree.list(at: ".status.conditions")
+      where condition.text(at: ".status") == "True" {
+        card.note("", condition.text(at: ".type"), tone: .match)
       }
       card.children = routeCards(of: record)
     case _ where record is CustomObject:

@@ -42,9 +42,10 @@ extension Illustrator {
     }
     let tree: Value = record.tree
     card.state = [".phase", ".loadBalancer.ingress[0].ip", ".addresses[0].value"]
-      .map { tree.text(".status" + $0) }.joined()
+      .map { tree.text(at: ".status" + $0) }.joined()
     switch card.kind {
-    case "Service": card.state = tree.text(".spec.clusterIP") + tree.text(".spec.externalName")
+    case "Service":
+      card.state = tree.text(at: ".spec.clusterIP") + tree.text(at: ".spec.externalName")
     case "Ingress", "Gateway":
       if card.state.isEmpty { card.state = say("no address", "没有地址") }
       if snapshot.hidesCauses, card.health == .down { card.health = nil }
@@ -53,11 +54,11 @@ extension Illustrator {
       if card.health == .down { card.state = record.routeConditions.failedCondition ?? "" }
     case "HorizontalPodAutoscaler":
       card.state =
-        tree.text(".spec.minReplicas") + "–" + tree.text(".spec.maxReplicas")
+        tree.text(at: ".spec.minReplicas") + "–" + tree.text(at: ".spec.maxReplicas")
         + say(" replicas", " 个副本")
     case "APIService":
-      let isAvailable: Bool = tree.text(".status.conditions[0].status") == "True"
-      card.state = isAvailable ? "Available" : tree.text(".status.conditions[0].reason")
+      let isAvailable: Bool = tree.text(at: ".status.conditions[0].status") == "True"
+      card.state = isAvailable ? "Available" : tree.text(at: ".status.conditions[0].reason")
       card.health = isAvailable ? .ok : .down
     case "NetworkPolicy": card.state = tree.words(".spec.policyTypes")
     default: break

@@ -71,7 +71,7 @@ extension Illustrator {
 
   private func card(of container: Container, in pod: Object<Pod>, hasMounts: Bool) -> Card {
     func status(_ pod: Object<Pod>) -> ContainerStatus {
-      let ephemeral: [ContainerStatus] = pod.status.tree.list(".ephemeralContainerStatuses")
+      let ephemeral: [ContainerStatus] = pod.status.tree.list(at: ".ephemeralContainerStatuses")
         .compactMap { try? ContainerStatus(tree: $0) }
       return (pod.status.initContainerStatuses + pod.status.containerStatuses + ephemeral)
         .first { $0.name == container.name } ?? ContainerStatus()
@@ -139,7 +139,7 @@ extension Illustrator {
     let place = Place.container(node: pod.spec.nodeName, pod: pod.runtimeUID, name: spec.name)
     guard word.hasPrefix("/") else {
       let sources =
-        spec.tree.list(".envFrom") + spec.tree.list(".env").compactMap { $0["valueFrom"] }
+        spec.tree.list(at: ".envFrom") + spec.tree.list(at: ".env").compactMap { $0["valueFrom"] }
       let isSecret: Bool = sources.contains { $0["secretRef"] ?? $0["secretKeyRef"] != nil }
       let value: String? = world.variables(at: place)[String(word.dropFirst())]
       return card.note(

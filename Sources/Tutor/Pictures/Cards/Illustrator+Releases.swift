@@ -13,18 +13,18 @@ extension Illustrator {
     var earlier: Set<String> = []
     for secret in secrets.sorted(by: { $0.order < $1.order }) {
       guard let record = Helm.record(in: secret.tree) else { continue }
-      let release = Card("release", record.text(".name"), id: "Release " + secret.order.0)
+      let release = Card("release", record.text(at: ".name"), id: "Release " + secret.order.0)
       if cards.last?.id != release.id {
         cards = cards + [release]
         earlier = []
       }
       let name = say("revision ", "修订版本 ")
-      let state = record.text(".info.status")
-      var card = Card("", name + record.text(".version"), id: sceneID(of: secret), state: state)
+      let state = record.text(at: ".info.status")
+      var card = Card("", name + record.text(at: ".version"), id: sceneID(of: secret), state: state)
       card.iconOverride = "Revision"
       card.health = state.hasPrefix("pend") ? .pending : ["deployed": .ok, "failed": .down][state]
-      card.note(record.text(".chart.metadata.name"), record.text(".chart.metadata.version"))
-      card.note("", record.text(".info.description").truncated(to: 60))
+      card.note(record.text(at: ".chart.metadata.name"), record.text(at: ".chart.metadata.version"))
+      card.note("", record.text(at: ".info.description").truncated(to: 60))
       let values: [String] = Self.settings(record["config"] ?? [:], at: "")
       card.tag(values.filter { !earlier.contains($0) } + values.filter(earlier.contains))
       cards[cards.count - 1].parts.insert(card, at: 0)

@@ -1,4 +1,6 @@
 import Cluster
+import Machines
+import Narration
 import Resources
 import Snapshots
 
@@ -58,14 +60,14 @@ extension Illustrator {
     var customer: Card = customerCard
     customer.role = .client
     let scheme: String = port == 443 ? "https" : "http"
-    let external: String = service.tree.text(".status.loadBalancer.ingress[0].ip")
+    let external: String = service.tree.text(at: ".status.loadBalancer.ingress[0].ip")
     var copy: World = world
     if !external.isEmpty, let lan = copy.place(named: Place.outsideName).place {
       return streamCards(
         of: Self.curl + ["\(scheme)://\(external):\(port)"], from: lan, as: customer)
     }
     // A cluster IP exists only in the nodes' rules, so the customer sends from a node that works.
-    let address: String = service.tree.text(".spec.clusterIP")
+    let address: String = service.tree.text(at: ".spec.clusterIP")
     let node: String? = world.kubelets.names.first { card(ofMachine: $0).health == .ok }
     guard let node, !["", "None"].contains(address) else {
       customer.note(
@@ -78,14 +80,14 @@ extension Illustrator {
   }
 
   /// Returns the distinct response headings and errors, errors first.
-  private func headings(of sample: [(request: SentRequest, output: String)]) -> [Card.Fact] {
+  private func headings(of sample: [(request: SentRequest, output: HostOutput)]) -> [Card.Fact] {
     let facts: [Card.Fact] = sample.map { sent, output in
       let status: String =
         sent.stages.status.map { "HTTP \($0)" } ?? say("no HTTP response", "没有 HTTP 响应")
       guard isServed(sent) else {
         return Card.Fact(text: problem(of: sent) ?? status, tone: .mismatch, isHeading: true)
       }
-      return Card.Fact(text: Self.heading(of: output) ?? status, isHeading: true)
+      return Card.Fact(text: Self.heading(of: output.text) ?? status, isHeading: true)
     }
     let distinct: [Card.Fact] = Set(facts).sorted {
       ($0.tone == nil ? 1 : 0, $0.text) < ($1.tone == nil ? 1 : 0, $1.text)
@@ -94,7 +96,7 @@ extension Illustrator {
     return distinct.prefix(Self.headingLimit) + more
   }
 
-  private func counts(of sample: [(request: SentRequest, output: String)]) -> [Card.Fact] {
+  private func counts(of sample: [(request: SentRequest, output: HostOutput)]) -> [Card.Fact] {
     let served: Int = sample.count { isServed($0.request) }
     let failed: Int = sample.count - served
     var facts: [Card.Fact] = [

@@ -32,27 +32,29 @@ extension Record {
       }
     case "HorizontalPodAutoscaler":
       let target: Value = tree.value(at: ".spec.scaleTargetRef") ?? .null
-      return link(.scales, target.text(".kind"), target.text(".name"), in: namespace)
+      return link(.scales, target.text(at: ".kind"), target.text(at: ".name"), in: namespace)
     case "PersistentVolumeClaim":
       let spec: Value = tree["spec"] ?? .null
-      return link(.uses, "PersistentVolume", spec.text(".volumeName"), in: "")
-        + link(.uses, "StorageClass", spec.text(".storageClassName"), in: "")
+      return link(.uses, "PersistentVolume", spec.text(at: ".volumeName"), in: "")
+        + link(.uses, "StorageClass", spec.text(at: ".storageClassName"), in: "")
     case "RoleBinding", "ClusterRoleBinding":
       let tree: Value = tree
-      let role: String = tree.text(".roleRef.kind")
-      let accounts: [Value] = tree.list(".subjects").filter { $0["kind"] == "ServiceAccount" }
-      return link(.uses, role, tree.text(".roleRef.name"), in: role == "Role" ? namespace : "")
+      let role: String = tree.text(at: ".roleRef.kind")
+      let accounts: [Value] = tree.list(at: ".subjects").filter { $0["kind"] == "ServiceAccount" }
+      return link(.uses, role, tree.text(at: ".roleRef.name"), in: role == "Role" ? namespace : "")
         + accounts.flatMap {
-          link(.uses, "ServiceAccount", $0.text(".name"), in: $0["namespace"]?.string ?? namespace)
+          link(
+            .uses, "ServiceAccount", $0.text(at: ".name"), in: $0["namespace"]?.string ?? namespace)
         }
     case "Ingress":
       let spec: Value = tree["spec"] ?? .null
-      let secrets: [CardGraph.Link] = spec.list(".tls").flatMap { (entry: Value) in
-        link(.uses, "Secret", entry.text(".secretName"), in: namespace).map {
+      let secrets: [CardGraph.Link] = spec.list(at: ".tls").flatMap { (entry: Value) in
+        link(.uses, "Secret", entry.text(at: ".secretName"), in: namespace).map {
           CardGraph.Link(from: id, to: $0.to, kind: .uses, labels: ["TLS " + entry.words(".hosts")])
         }
       }
-      return routes + secrets + link(.uses, "IngressClass", spec.text(".ingressClassName"), in: "")
+      return routes + secrets
+        + link(.uses, "IngressClass", spec.text(at: ".ingressClassName"), in: "")
     case "HTTPRoute":
       return gateways.map { CardGraph.Link(from: "Gateway " + $0.text, to: id, kind: .routes) }
         + routes
@@ -64,40 +66,41 @@ extension Record {
 
   /// The Gateways that an HTTPRoute names.
   var gateways: [ObjectKey] {
-    tree.list(".spec.parentRefs").map {
-      ObjectKey($0["namespace"]?.string ?? namespace, $0.text(".name"))
+    tree.list(at: ".spec.parentRefs").map {
+      ObjectKey($0["namespace"]?.string ?? namespace, $0.text(at: ".name"))
     }
   }
 
   /// The Services of an Ingress or an HTTPRoute, in the order of its rules.
-  var backends: [RouteBackend] {
+  package var backends: [RouteBackend] {
     let spec: Value = tree["spec"] ?? .null
-    let hosts: String = spec.list(".hostnames").map(\.brief).joined(separator: ",")
+    let hosts: String = spec.list(at: ".hostnames").map(\.brief).joined(separator: ",")
     var backends: [RouteBackend] = []
-    for rule in spec.list(".rules") {
-      backends += rule.list(".http.paths").map {
+    for rule in spec.list(at: ".rules") {
+      backends += rule.list(at: ".http.paths").map {
         RouteBackend(
-          service: ObjectKey(namespace, $0.text(".backend.service.name")),
-          match: rule.text(".host") + $0.text(".path"))
+          service: ObjectKey(namespace, $0.text(at: ".backend.service.name")),
+          match: rule.text(at: ".host") + $0.text(at: ".path"))
       }
-      let paths: String = rule.list(".matches").map { match in
-        match.text(".path.value")
-          + match.list(".headers").map { " \($0.text(".name")): \($0.text(".value"))" }.joined()
+      let paths: String = rule.list(at: ".matches").map { match in
+        match.text(at: ".path.value")
+          + match.list(at: ".headers").map { " \($0.text(at: ".name")): \($0.text(at: ".value"))" }
+          .joined()
       }.joined(separator: ",")
-      let targets: [Value] = rule.list(".backendRefs")
+      let targets: [Value] = rule.list(at: ".backendRefs")
       backends += targets.map {
         RouteBackend(
-          service: ObjectKey($0["namespace"]?.string ?? namespace, $0.text(".name")),
+          service: ObjectKey($0["namespace"]?.string ?? namespace, $0.text(at: ".name")),
           match: hosts + paths, weight: targets.count > 1 ? $0["weight"]?.brief ?? "1" : nil)
       }
     }
-    let fallback = ObjectKey(namespace, spec.text(".defaultBackend.service.name"))
+    let fallback = ObjectKey(namespace, spec.text(at: ".defaultBackend.service.name"))
     return (backends + [RouteBackend(service: fallback)]).filter { !$0.service.name.isEmpty }
   }
 }
 
-struct RouteBackend {
-  let service: ObjectKey
+package struct RouteBackend {
+  package let service: ObjectKey
   /// The hosts, paths and headers that lead to it; nil for the default backend.
   var match: String?
   /// Nil for the only backend of a rule.

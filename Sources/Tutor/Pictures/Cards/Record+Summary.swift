@@ -1,4 +1,5 @@
 import Cluster
+import Narration
 import Resources
 import Tree
 
@@ -50,16 +51,16 @@ extension Record {
     if let selector = podSelector { return selector.requirements.map(\.text) }
     switch resource.kind {
     case "Pod": return metadata.labels.tags(keys)
-    case "Ingress": return tree.list(".spec.rules").map { $0["host"]?.string ?? "*" }
+    case "Ingress": return tree.list(at: ".spec.rules").map { $0["host"]?.string ?? "*" }
     case "Gateway":
-      return tree.list(".spec.listeners").map {
-        ($0["hostname"]?.string ?? "*") + ":" + $0.text(".port")
+      return tree.list(at: ".spec.listeners").map {
+        ($0["hostname"]?.string ?? "*") + ":" + $0.text(at: ".port")
       }
-    case "HTTPRoute": return tree.list(".spec.hostnames").map(\.brief)
+    case "HTTPRoute": return tree.list(at: ".spec.hostnames").map(\.brief)
     case "RoleBinding":
       let role: Value = tree["roleRef"] ?? .null
-      return (role["kind"] == "Role" ? [] : ["ClusterRole " + role.text(".name")])
-        + tree.list(".subjects").map { $0.text(".name") }
+      return (role["kind"] == "Role" ? [] : ["ClusterRole " + role.text(at: ".name")])
+        + tree.list(at: ".subjects").map { $0.text(at: ".name") }
     default: return []
     }
   }
@@ -81,7 +82,7 @@ extension StringMap {
 
 extension String {
   /// True for the namespaces of Kubernetes itself and of its add-ons.
-  var isSystemNamespace: Bool {
+  package var isSystemNamespace: Bool {
     hasPrefix("kube-") || hasPrefix("gke-") || hasSuffix("-system") || self == "local-path-storage"
   }
 }

@@ -77,6 +77,6 @@ extension Record {
       return ingress.status.loadBalancer.balancerAddresses.joined(separator: ",")
     }
     guard resource.kind == "Gateway" else { return "" }
-    return tree.list(".status.addresses").map { $0.text(".value") }.joined(separator: ",")
+    return tree.list(at: ".status.addresses").map { $0.text(at: ".value") }.joined(separator: ",")
   }
 }

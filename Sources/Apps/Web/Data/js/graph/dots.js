@@ -8,6 +8,8 @@ const TIMES = { path: 2000, hop: 700, burst: 350, gap: 340 };
 const MOST_DOTS = 8;
 /** The distance of a stop sign's center from the end of its line. */
 const STOP_SIGN = 11;
+/** A dot passes through every third point of a curve, because each keyframe adds to the cost of every frame. */
+const POINT_STEP = 3;
 
 /** The requests that travel along the lines: a stream in a loop, or those of a command once. */
 export class DotLayer {
@@ -96,8 +98,9 @@ export class DotLayer {
  * @param {number} burst The share for which the dot then grows and fades.
  */
 function keyframes(legs, travel, burst) {
-  const paths = legs.map(({ link, points, curve }) =>
-    (link.kind === "blocked" ? points.filter((point, index) => index < 2 || distance(point, curve[3]) >= STOP_SIGN) : points));
+  const paths = legs.map(({ link, points, curve }) => points
+    .filter((point, index) => link.kind !== "blocked" || index < 2 || distance(point, curve[3]) >= STOP_SIGN)
+    .filter((_, index, { length }) => index % POINT_STEP === 0 || index === length - 1));
   const steps = paths.flatMap((path) => path.map((point, index) => ({ point, length: distance(point, path[Math.max(0, index - 1)]) })));
   const total = sum(steps.map(({ length }) => length)) || 1;
   /** @type {(point: number[], scale: number) => string} */

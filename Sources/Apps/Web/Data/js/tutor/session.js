@@ -235,8 +235,10 @@ export class SessionPage {
     if (kind === "text" && this.editor.intercept(text)) return;
     // `rewind` and `forward` are for watching the picture. Anything else is answered in the text.
     if (!/^(rewind|forward)\b/.test(text)) this.views.choose("text");
-    this.send(text, kind);
-    if (this.viewer) this.viewer.returnToPrompt();
+    const { service } = this.source;
+    const streamed = service && text.trim() === "incident" ? service.split(/[ /]/).slice(1).reverse().join(".") : "";
+    this.send(streamed ? `incident http://${streamed}` : text, kind);
+    if (this.viewer) this.viewer.awaitInput();
   }
 
   /**
@@ -280,6 +282,7 @@ export class SessionPage {
 
   /** The queue has nothing more to send for now. */
   didSettle() {
+    if (this.viewer) this.viewer.didSettle();
     this.markBusy();
     if (this.queue.hasProgressed) this.otherTabs.postMessage(null);
     this.queue.hasProgressed = false;

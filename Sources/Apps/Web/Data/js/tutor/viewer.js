@@ -22,6 +22,8 @@ export class TutorViewer extends Viewer {
     this.controls = undefined;
     /** @type {Frame | null} A frame whose changes play once the text no longer covers the picture. */
     this.unseen = null;
+    /** @type {number | null} The newest frame when the learner entered the input that is running. */
+    this.beforeInput = null;
     /** @type {((frame: Frame) => void)[]} */
     this.listeners = [];
     const { element } = this;
@@ -39,6 +41,19 @@ export class TutorViewer extends Viewer {
   /** @param {(frame: Frame) => void} listener Runs with each new frame, before its changes play. */
   onFrame(listener) {
     this.listeners.push(listener);
+  }
+
+  /** Ends a playback. Drawing its end would only hold up the picture of the new input. */
+  awaitInput() {
+    this.beforeInput = this.latest;
+    const { playhead } = this;
+    if (playhead.motion !== "still") playhead.begin(playhead.motion);
+  }
+
+  /** After an input that brought no new picture, shows the prompt's again. */
+  didSettle() {
+    if (this.beforeInput === this.latest) this.returnToPrompt();
+    this.beforeInput = null;
   }
 
   /** @param {string | undefined} service The ID of a Service's card; undefined ends the stream. */

@@ -14,7 +14,7 @@ summary:
   zh-Hans: 把应用从源码一路发布到 Ingress，做到更新不中断，再处理两次故障。
 parts:
   - {title: {en: From source to a URL, zh-Hans: 从源码到 URL}, start: scene, minutes: 10}
-  - {title: {en: Keep it up, zh-Hans: 保持可用}, start: no-probe, minutes: 8}
+  - {title: {en: Keep it up, zh-Hans: 保持可用}, start: no-probe, minutes: 9}
   - {title: {en: On call, zh-Hans: 值班}, start: first-incident, minutes: 8}
 scene: objects
 needs: [workloads, manifests, services, ingress]

@@ -77,6 +77,7 @@ extension Console {
     clearStops()
     settings.isTerminal = false
     settings.readsTakeNoTime = false
+    settings.typingTime = .zero
     settings.lineTimeLimit = .seconds(seconds)
     settings.language = .english
     settings.isManual = true

@@ -62,11 +62,16 @@ package struct ProxyRule {
     guard let rule = nearest(to: request, among: rules) else {
       let distance: (ProxyRule) -> Int = { Spelling.distance($0.host, host) }
       guard let rule = rules.min(by: { distance($0) < distance($1) }) else { return nil }
+      // The closest spelling is only a guess at the rule that was meant.
+      let others: [String] = Set(rules.map(\.host)).subtracting([rule.host]).sorted()
+      let list: String = others.prefix(3).joined(separator: ", ") + (others.count > 3 ? ", …" : "")
+      let rest: Text =
+        others.isEmpty ? .none : Text(", and other rules for \(list)", "，其他规则针对的是 \(list)")
       return Reason(
         .init(rule.owner), .mismatch(.field(rule.hostField), wanted: rule.host, found: host),
         Text(
-          "The request has Host \(host), but \(rule.owner.title) is for \(rule.host)",
-          "请求的 Host 是 \(host)，但 \(rule.owner.title) 针对的是 \(rule.host)"),
+          "The request has Host \(host), but \(rule.owner.title) is for \(rule.host)\(rest.english)",
+          "请求的 Host 是 \(host)，但 \(rule.owner.title) 针对的是 \(rule.host)\(rest.chinese)"),
         fix: Text("Send that Host header, or change the rule", "发送该 Host 请求头，或修改规则"),
         evidence: [
           .describe(

@@ -10,12 +10,12 @@ extension Console {
   /// The most URLs of one kind that are tried in search of an application.
   private static let mostTriedURLs: Int = 20
 
-  /// The outermost customer whose requests for a URL are all served. The name of a Service, without
+  /// The outermost customer whose request for a URL is served. The name of a Service, without
   /// a port, stands for its most public address.
   package func servedCustomer(of url: WebAddress) -> Customer? {
     let service: (any Record)? = url.statedPort == nil ? service(named: url.host) : nil
     let urls: [WebAddress] = service.map { self.urls(of: $0, path: url.path) } ?? [url]
-    return urls.lazy.flatMap(customers(of:)).first { $0.isServed(in: self) }
+    return urls.lazy.flatMap(customers(of:)).first { $0.reply(in: self)?.isServed == true }
   }
 
   /// The customers of the most public URLs that answer: those of routes, or else of exposed
@@ -37,8 +37,7 @@ extension Console {
     if let service = service(named: url.host) {
       return insiders(of: url, .service(service.key))
     }
-    let isClusterIP: Bool = world.isClusterIP(url.host)
-    if isClusterIP { return insiders(of: url, .resolver) }
+    if world.isClusterIP(url.host) { return insiders(of: url, .resolver) }
     let lookups: [Customer.Lookup] = [.resolver] + publicAddresses(of: url.host).map { .record($0) }
     return [Place.workstationName, Place.outsideName].flatMap { machine in
       lookups.map { Customer(url: url, machine: machine, lookup: $0) }
@@ -48,10 +47,8 @@ extension Console {
   /// A customer on the ready node with the fewest applications, so that requests cross the pod
   /// network.
   private func insiders(of url: WebAddress, _ lookup: Customer.Lookup) -> [Customer] {
-    let pods: [any Record] = records(ofKind: "pods").filter { $0.isApplication }
-    let loads: [String: [any Record]] = Dictionary(grouping: pods) {
-      ($0 as? Object<Pod>)?.tree.text(at: ".spec.nodeName") ?? ""
-    }
+    let pods: [Object<Pod>] = records(ofKind: "pods").compactMap { $0 as? Object<Pod> }
+    let loads = Dictionary(grouping: pods.filter { $0.isApplication }, by: \.spec.nodeName)
     let ready: [String] = records(ofKind: "nodes").filter { node in
       node.tree.list(at: ".status.conditions").contains {
         $0["type"] == "Ready" && $0["status"] == "True"

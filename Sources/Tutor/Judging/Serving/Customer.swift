@@ -36,10 +36,10 @@ package struct Customer: Sendable {
     return send(Self.sampleSize, in: &world)
   }
 
-  /// False unless every request of a sample is served.
-  package func isServed(in console: Console) -> Bool {
-    let replies: [Reply] = sample(in: console)
-    return !replies.isEmpty && replies.allSatisfy(\.isServed)
+  /// A single request, which is enough to rule most states out.
+  package func reply(in console: Console) -> Reply? {
+    var world: World = console.world
+    return send(1, in: &world).first
   }
 
   func send(_ count: Int, in world: inout World) -> [Reply] {

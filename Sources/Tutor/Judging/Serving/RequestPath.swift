@@ -36,7 +36,7 @@ package struct RequestPath: Sendable {
     ingresses = console.records(ofKind: "ingresses").filter { ingress in
       ingress.backends.contains { backend in services.contains { $0.key == backend.service } }
     }
-    nodes = Set(pods.map { $0.tree.text(at: ".spec.nodeName") }).subtracting([""]).sorted()
+    nodes = Set(pods.map { $0.spec.nodeName }).subtracting([""]).sorted()
     self.pods = pods
     self.services = services
   }

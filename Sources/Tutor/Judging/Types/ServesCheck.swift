@@ -31,18 +31,20 @@ struct ServesCheck: CheckType {
     self.customer = customer
     statuses = Set(replies.compactMap(\.status))
     let identities: [String] =
-      path.pods.flatMap { [$0.name, $0.uid, $0.tree[["status", "podIP"]]?.string ?? $0.name] }
+      path.pods.flatMap { [$0.name, $0.uid, $0.status.podIP] }
       + path.nodes
     let bodies: [Set<Substring>] = replies.map(\.words)
     words = bodies.reduce(bodies.first ?? []) { $0.intersection($1) }.filter { word in
-      !identities.contains { word.contains($0) }
+      !identities.contains { !$0.isEmpty && word.contains($0) }
     }
   }
 
   func holds(in judged: JudgedState, _ cache: inout OutputCache) -> Bool {
-    guard let customer = client(in: judged.console) else { return false }
+    guard let customer = client(in: judged.console),
+      customer.reply(in: judged.console).map(isExpected) == true
+    else { return false }
     let replies: [Reply] = customer.sample(in: judged.console)
-    guard !replies.isEmpty, replies.allSatisfy(isExpected) else { return false }
+    guard replies.allSatisfy(isExpected) else { return false }
     return disruption?.failure(
       of: customer, RequestPath(of: replies, in: judged.console), in: judged)
       == nil
@@ -74,7 +76,7 @@ struct ServesCheck: CheckType {
     guard let customer = client(in: judged.console) else { return nil }
     let replies: [Reply] = customer.sample(in: judged.console)
     guard replies.allSatisfy(\.isServed) else {
-      return judged.cause(ofLine: customer.line(in: judged.console))
+      return judged.cause(ofLine: customer.line(in: judged.console), mayBlameIt: true)
     }
     let path = RequestPath(of: replies, in: judged.console)
     guard let failure = disruption?.failure(of: customer, path, in: judged),

@@ -59,10 +59,11 @@ extension Incident {
     from table: FaultTable, for customer: Customer, in console: Console, after earlier: [String]
   ) -> Result<Incident, Obstacle> {
     let replies: [Reply] = customer.sample(in: console)
-    let laterReplies: [Reply] = customer.sample(in: console.after(seconds: steadyTime))
-    guard laterReplies.allSatisfy(\.isServed) else { return .failure(.unanswered(customer.url)) }
+    guard replies.allSatisfy(\.isServed),
+      let later = customer.reply(in: console.after(seconds: steadyTime)), later.isServed
+    else { return .failure(.unanswered(customer.url)) }
     let path = RequestPath(of: replies, in: console)
-    let recovery = Check(customer, like: replies + laterReplies, path)
+    let recovery = Check(customer, like: replies + [later], path)
     var random: Random = Random(seed: console.seed).derived(UInt64(earlier.count))
     // New kinds come first, and then those that occurred the longest ago.
     let rows: [FaultTable.Row] = table.rows.shuffled(by: &random).sorted {
@@ -87,18 +88,21 @@ extension Incident {
     var console: Console = start
     guard console.runUnseen(fault.change) else { return nil }
     let changed: Instant = console.world.now
-    let isDown: (Console) -> Bool = { !customer.sample(in: $0).contains(where: \.isServed) }
+    let isDown: (Console) -> Bool = { customer.reply(in: $0)?.isServed == false }
     let onset: Int64? = Self.onsets.first { seconds in
       console.pass(until: changed + .seconds(seconds))
       return isDown(console)
     }
-    guard onset != nil, isDown(console.after(seconds: Self.steadyTime)) else { return nil }
+    guard onset != nil, case let replies = customer.sample(in: console),
+      let symptom = replies.first, !replies.contains(where: \.isServed),
+      isDown(console.after(seconds: Self.steadyTime))
+    else { return nil }
     console.forgetCommands()
     console.forgetComparisons()
     var repaired: Console = console
-    guard let symptom = customer.sample(in: console).first, repaired.runUnseen(fault.repair),
-      let wait = recovery.neededWait(in: repaired)
-    else { return nil }
+    guard repaired.runUnseen(fault.repair), let wait = recovery.neededWait(in: repaired) else {
+      return nil
+    }
     var healthy: Console = start
     healthy.closeShells()
     self.init(

@@ -45,7 +45,7 @@ package struct Incident: Sendable {
     var copy: Console = broken
     copy.settings.hidesCauses = false
     copy.closeShells()
-    return JudgedState(copy).cause(ofLine: customer.line(in: copy))?.answer
+    return JudgedState(copy).cause(ofLine: customer.line(in: copy), mayBlameIt: true)?.answer
   }
 
   /// The seconds that must pass until the customer is served again; nil if waiting does not help.

@@ -23,7 +23,10 @@ extension LessonProof {
         fail(as: .course, step.line, "\(step.id): pause \(pause.id) needs predict or inspect")
       }
     }
-    if count < 2 { fail(as: .course, nil, "expected at least 2 walks, found \(count)") }
+    // A project, in which the learner builds what its incidents break, shows nothing by itself.
+    if count < 2, lesson.steps.allSatisfy({ $0.incident == nil }) {
+      fail(as: .course, nil, "expected at least 2 walks, found \(count)")
+    }
   }
 
   mutating func play(_ walk: Walk, _ step: Step, _ walkthrough: inout Walkthrough) {

@@ -158,11 +158,11 @@ extension SandboxSession {
   /// If the learner's changes are in the repair's way, it starts from the beginning of the incident.
   private mutating func repair(_ incident: Incident) {
     var repaired: Console = console
-    var hasRun: Bool = repaired.runUnseen(incident.fault.repair)
+    let hasRun: Bool = repaired.runUnseen(incident.fault.repair)
     var result: (waited: Console, judgment: Judgment) = judge(incident, in: repaired)
     if !hasRun || !result.judgment.isSolved {
       repaired = incident.broken
-      hasRun = repaired.runUnseen(incident.solution)
+      _ = repaired.runUnseen(incident.solution)
       result = judge(incident, in: repaired)
       let note = Message(
         "(Your changes since the alert were in the way, so they have been undone.)",

@@ -147,7 +147,24 @@ extension RequestReasons {
       ]
     }
     return investigation.reasons(ofService: service, port: Int32(port), protocol: kind)
-      + networkCauses()
+      + staleRuleCauses(service) + networkCauses()
+  }
+
+  /// Explains a request that a node's rules sent to the address of a pod that is gone.
+  private func staleRuleCauses(_ service: Object<Service>) -> [Reason] {
+    guard let endpoint = request.endpoint?.description, !service.spec.selector.isEmpty,
+      investigation.node(at: endpoint) == nil,
+      !investigation.all(Pod.self).contains(where: { $0.status.podIP == endpoint })
+    else { return [] }
+    // A request from outside can enter through any node.
+    let nodes: [String] = world.kubelets[machine] == nil ? Array(world.kubelets.names) : [machine]
+    let sentence = Text(
+      "The rules for \(service.title) still lead to \(endpoint), an address that no pod has now",
+      "\(service.title) 的转发规则仍指向 \(endpoint)，而现在没有 Pod 使用这个地址")
+    return [
+      Reason(subject, .symptom, sentence).blocked(
+        by: nodes.map { .component(.unit("kube-proxy", on: $0)) })
+    ]
   }
 
   func listenerCauses(in pod: Object<Pod>, _ port: UInt16) -> [Reason] {

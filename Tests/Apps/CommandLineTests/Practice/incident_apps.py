@@ -1,4 +1,4 @@
-"""Applications of different shapes for `incident`, each with a request that does not depend on that command."""
+"""Applications of different shapes for `incident`, each with a request of its own. NODE is the alert's machine."""
 
 import json
 from typing import NamedTuple
@@ -28,8 +28,8 @@ def service(name, port=80, **spec):
     return {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec}
 
 
-def inside(node, name, namespace="default"):
-    return f"on {node} {STATUS} $(kubectl -n {namespace} get svc {name} -o jsonpath={{.spec.clusterIP}})"
+def inside(name, namespace="default"):
+    return f"on NODE {STATUS} $(kubectl -n {namespace} get svc {name} -o jsonpath={{.spec.clusterIP}})"
 
 
 def routed(host, resource):
@@ -74,7 +74,7 @@ APPLICATIONS = {
         "default",
         ["kubectl create deployment web --image=nginx", "kubectl expose deployment web --port=80"],
         "",
-        inside("node-1", "web"),
+        inside("web"),
     ),
     "namespaced": Application(
         "single",
@@ -84,7 +84,7 @@ APPLICATIONS = {
             "kubectl -n shop expose deployment site --port=80 --type=NodePort",
         ],
         "",
-        inside("node-1", "site", "shop"),
+        inside("site", "shop"),
     ),
     "balanced": Application(
         "cloud",
@@ -96,23 +96,23 @@ APPLICATIONS = {
         "default",
         [apply(workload("Deployment", "app", {"image": "node:22", "args": ["node", "-e", SLOW]}), service("app"))],
         "app",
-        inside("node-1", "app"),
+        inside("app"),
     ),
     "stateful": Application(
         "minikube",
         [apply(workload("StatefulSet", "store", NGINX, replicas=2, serviceName="store"), service("store"))],
         "http://store.default.svc.cluster.local/",
-        inside("minikube", "store"),
+        inside("store"),
     ),
     "daemon": Application(
         "kubeadm",
         [apply(workload("DaemonSet", "agent", NGINX), service("agent"))],
         "",
-        inside("control-plane", "agent"),
+        inside("agent"),
     ),
-    "tiers": Application("canal", [apply(*TIERS)], "http://front", inside("control-plane", "front")),
+    "tiers": Application("canal", [apply(*TIERS)], "http://front", inside("front")),
     "chart": Application(
-        "default", ["helm create site", "helm install blog ./site"], "", inside("node-1", "blog-site")
+        "default", ["helm create site", "helm install blog ./site"], "", inside("blog-site")
     ),
     "ingress": Application(
         "exam",

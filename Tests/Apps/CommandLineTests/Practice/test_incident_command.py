@@ -16,9 +16,9 @@ PLAIN = APPLICATIONS["plain"]
 ROOTS = {
     "image-tag": "v9.9.9",
     "image-registry": "mirror.corp.invalid",
-    "wrong-image": "exit|busybox|executable",
+    "wrong-image": "exit|runs no server|no sh",
     "missing-program": "/opt/bin/start",
-    "one-off-command": "exit",
+    "one-off-command": "Cache warmed|runs no server",
     "failing-init-container": "migrat",
     "readiness-port": "8099",
     "readiness-file": "/tmp/ready",
@@ -41,7 +41,7 @@ ROOTS = {
     "target-port": "8088",
     "service-port": "8008",
     "ingress-backend": "storefront-v2",
-    "ingress-host": "staging.example.net|rule",
+    "ingress-host": "staging.example.net",
     "ingress-class": "internal",
     "deny-ingress": "lockdown",
     "deny-egress": "lockdown",
@@ -60,6 +60,7 @@ class Sandbox:
         command = [KUBESTEP, "sandbox", "--json", "--world", application.world, *map(str, options)]
         self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.application = application
+        self.node = "minikube" if application.world == "minikube" else "node-1"
         for line in [*application.setup, "sleep 30"]:
             assert self.type(line)["exit"] == 0
 
@@ -71,10 +72,13 @@ class Sandbox:
 
     def type(self, line):
         print(line, file=self.process.stdin, flush=True)
-        return json.loads(self.process.stdout.readline())
+        result = json.loads(self.process.stdout.readline())
+        if alert := re.match(r"ALERT.*\n  \$ on (\S+)", result["out"]):
+            self.node = alert[1]
+        return result
 
     def is_served(self):
-        return self.type(self.application.request)["out"] == "200"
+        return self.type(self.application.request.replace("NODE", self.node))["out"] == "200"
 
 
 def only(*kinds):

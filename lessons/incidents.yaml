@@ -415,7 +415,7 @@ faults:
     when: [{object: "kube-system:daemonset/kube-proxy"}]
     change:
       - kubectl -n kube-system set image daemonset/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.99.0
-      - kubectl -n kube-system delete pods -l k8s-app=kube-proxy --now
+      - kubectl -n kube-system delete pods -l k8s-app=kube-proxy --now --wait=false
       - *replace
     repair: ["kubectl -n kube-system rollout undo daemonset/kube-proxy"]
     cause: {en: "kube-proxy was upgraded to an image that doesn't exist, so the nodes' rules still lead to pods of {{object}} that have been replaced.", zh-Hans: "kube-proxy 被升级到一个不存在的镜像，各节点的转发规则仍指向 {{object}} 已被替换的旧 Pod。"}

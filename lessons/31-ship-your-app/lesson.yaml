@@ -54,8 +54,8 @@ steps:
       - goal: {en: "A pod can run the application from an image in `registry.example.com`.", zh-Hans: "Pod 能用 `registry.example.com` 中的镜像运行这个应用。"}
         when:
           - output: >-
-              for image in $(docker images --format '{{.Repository}}:{{.Tag}}' | grep ^registry.example.com/); do
-              kubectl run trial --image=$image && sleep 30 && on trial curl -s -m 1 localhost:8080; kubectl delete pod trial --now; done
+              count=0; for image in $(docker images --format '{{.Repository}}:{{.Tag}}' | grep ^registry.example.com/); do
+              count=$((count + 1)); kubectl run image-$count --image=$image && sleep 30 && on image-$count curl -s -m 1 localhost:8080; done
             contains: from version
     hints:
       - id: not-built
@@ -263,7 +263,7 @@ steps:
           - output: >-
               cd ~/shop/deploy && ls * && {
               for namespace in $(kubectl get namespaces -o name | cut -d/ -f2 | grep -v -e ^kube- -e ^ingress-nginx); do
-              kubectl -n $namespace delete ingresses,services,deployments,statefulsets,daemonsets,configmaps,secrets --all; done;
+              kubectl -n $namespace delete ingresses,services,deployments,statefulsets,daemonsets,configmaps,secrets --all --wait=false; done; sleep 5;
               if [ -f Chart.yaml ]; then helm install copy .; elif [ -f kustomization.yaml ]; then kubectl apply -k .; else kubectl apply -R -f .; fi;
               sleep 90; curl -s -m 2 shop.example; }
             contains: from version 2

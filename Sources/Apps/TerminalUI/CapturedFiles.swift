@@ -19,7 +19,8 @@ struct CapturedFiles {
     let words = line.split(separator: " ").map(String.init)
     switch words.first {
     case "capture": typedNames += words.dropFirst().prefix(2).filter { $0.hasSuffix(".pcapng") }
-    case "save": typedNames += words.dropFirst().prefix(2).suffix(1)
+    case "save":
+      typedNames += words.dropFirst().prefix(2).suffix(1).map { String($0.trimmingPrefix("~/")) }
     default: break
     }
   }
@@ -36,8 +37,13 @@ struct CapturedFiles {
     guard let folder = typedNames.last,
       path.hasPrefix(folder.hasSuffix("/") ? folder : folder + "/")
     else { return .other(Text("its name was not typed in this session", "这个文件名不是在这里输入的")) }
-    guard folder == newFolder || (try? FileStatus(of: folder)) == nil else { return .fileExists }
-    newFolder = folder
+    if folder != newFolder {
+      guard (try? FileStatus(of: folder)) == nil else { return .fileExists }
+      do { try FileSystem.makeDirectory(folder, mode: 0o755, withParents: false) } catch {
+        return .other(error.text)
+      }
+      newFolder = folder
+    }
     return Disk.makeFolder(Disk.folder(of: path), mode: 0o755).map { .other($0) }
   }
 }

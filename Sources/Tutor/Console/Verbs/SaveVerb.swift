@@ -17,9 +17,12 @@ struct SaveVerb: ConsoleVerb {
   )
 
   func run(_ arguments: [String], _ console: inout Console) -> Outcome {
-    guard let name = arguments.first, arguments.count <= 2 else {
+    guard let typed = arguments.first, arguments.count <= 2 else {
       return console.usageError(self, Text("save takes a file or a folder.", "save 需要一个文件或目录。"))
     }
+    // The simulated home is the folder on the disk in which kubestep started.
+    let name: String = typed.hasPrefix("~/") ? ShellSession.home + typed.dropFirst() : typed
+    let target = String((arguments.last ?? typed).trimmingPrefix("~/"))
     let files: [(path: String, text: String)] = console.world.writtenFiles(at: name)
     guard !files.isEmpty else {
       return .refused(
@@ -34,7 +37,7 @@ struct SaveVerb: ConsoleVerb {
         "\(name) 有 \(files.count) 个文件，save 最多复制 \(limit) 个。")
       return .refused(text[console.language], exit: 1)
     }
-    console.begin(Saving(name: name, target: arguments.last ?? name, files: files))
+    console.begin(Saving(name: name, target: target, files: files))
     return Outcome()
   }
 }

@@ -87,7 +87,7 @@ struct FaultTarget {
     values["repository"] = Self.repository(of: container.text(at: ".image"))
     values["replicas"] = tree[["spec", "replicas"]]?.brief
     values["staleSetting"] = Self.staleSetting(of: container, services: path.services)
-    let deletion: String = "\(kubectl) delete pods -l \(selector) --now"
+    let deletion: String = "\(kubectl) delete pods -l \(selector) --now --wait=false"
     // A Deployment would bring its old ReplicaSet's pods back.
     values["replacePods"] =
       workload.resource.plural == "deployments"

@@ -19,6 +19,6 @@ def test_an_incident_takes_the_streams_service_and_withholds_its_cause(page, beg
     expect(page.locator("#scene-focus .graph-face", has_text="failed 12")).to_be_visible()
     expect(page.locator("#scene-focus :is(.is-cause, .is-changed, .graph-controls button)")).to_have_count(0)
     page.reload()
-    page.get_by_role("button", name="Solution").click()
+    page.get_by_role("button", name="Solution", exact=True).click()
     expect(log).to_contain_text("Postmortem")
-    expect(page.get_by_role("button", name="Solution")).to_have_count(0)
+    expect(page.get_by_role("button", name="Solution", exact=True)).to_have_count(0)

@@ -31,7 +31,7 @@ faults:
       - *pods
       - &exits {en: "The container doesn't stay up. Read `Last State` in `{{kubectl}} describe pods -l {{selector}}`, and the logs.", zh-Hans: "容器无法持续运行。请查看 `{{kubectl}} describe pods -l {{selector}}` 中的 `Last State` 和容器日志。"}
       - *history
-    step: troubleshooting@crash
+    step: troubleshooting@previous
 
   # Commands
   - id: missing-program
@@ -44,7 +44,7 @@ faults:
     repair: *undo
     cause: {en: "The command of {{object}} became /opt/bin/start, which isn't in the image.", zh-Hans: "{{object}} 的启动命令被改成了 /opt/bin/start，而镜像里没有这个程序。"}
     hints: [*pods, *exits, *history]
-    step: troubleshooting@crash
+    step: troubleshooting@previous
 
   - id: one-off-command
     target: workload
@@ -56,7 +56,7 @@ faults:
     repair: *undo
     cause: {en: "The command of {{object}} became a script that exits at once, so the server never starts.", zh-Hans: "{{object}} 的启动命令被改成了一个立即退出的脚本，服务进程根本没有启动。"}
     hints: [*pods, *exits, *history]
-    step: troubleshooting@crash
+    step: troubleshooting@previous
 
   - id: failing-init-container
     target: workload
@@ -198,7 +198,7 @@ faults:
         {{kubectl}} patch {{object}} -p '{"spec":{"template":{"spec":{"securityContext":{"runAsNonRoot":true}}}}}'
       - *replace
     repair: *undo
-    cause: {en: "{{object}} was given runAsNonRoot, but its image doesn't name a numeric user other than root.", zh-Hans: "{{object}} 加上了 runAsNonRoot，但镜像没有用数字指定 root 以外的用户。"}
+    cause: {en: "{{object}} was given runAsNonRoot, but its image doesn't name a numeric user other than root.", zh-Hans: "{{object}} 加上了 runAsNonRoot，但镜像没有指定非 0 的数字 UID。"}
     hints: [*pods, *unstarted, *history]
     step: access-control@non-root
 

@@ -245,6 +245,7 @@ steps:
 
   - id: first-incident
     kind: task
+    stage: customer workstation:request/shop.example@203.0.113.10 nodes
     needs: [*second]
     incident: http://shop.example
 
@@ -267,7 +268,10 @@ steps:
               if [ -f Chart.yaml ]; then helm install copy .; elif [ -f kustomization.yaml ]; then kubectl apply -k .; else kubectl apply -R -f .; fi;
               sleep 90; curl -s -m 2 shop.example; }
             contains: from version 2
+      - goal: {en: "They leave the Service's address to the cluster.", zh-Hans: "文件没有写死 Service 的地址。"}
+        when: [{not: [&address {output: grep -rh clusterIP ~/shop/deploy, contains: "10."}]}]
     hints:
+      - {id: address, when: [*address]}
       - {id: empty, when: [{not: [{output: grep -rh kind ~/shop/deploy, contains: "kind"}]}]}
       - {id: incomplete, when: [{output: grep -rh kind ~/shop/deploy, contains: "kind"}]}
       - id: general
@@ -277,13 +281,13 @@ steps:
         kubectl get deployment/shop service/shop ingress/shop -o json |
         jq '.items[] |= (.metadata |= {name} | del(.status, .spec.clusterIP, .spec.clusterIPs))' > ~/shop/deploy/shop.json
     others:
-      - [*folder, &dump "kubectl get deployment,service,ingress shop -o yaml > ~/shop/deploy/shop.yaml"]
+      - [*folder, "kubectl get deployment,service,ingress shop -o yaml | grep -v -e clusterIP -e '- 10[.]' > ~/shop/deploy/shop.yaml"]
       - - helm create ~/shop/deploy && rm -r ~/shop/deploy/templates/*
-        - kubectl get deployment,service,ingress shop -o json | jq '.items[] |= (.metadata |= {name} | del(.status))' > ~/shop/deploy/templates/shop.yaml
+        - kubectl get deployment,service,ingress shop -o json | jq '.items[] |= (.metadata |= {name} | del(.status, .spec.clusterIP, .spec.clusterIPs))' > ~/shop/deploy/templates/shop.yaml
     attempts:
       - {lines: *folder, draws: empty}
       - {lines: [*folder, kubectl get deployment shop -o yaml > ~/shop/deploy/shop.yaml], draws: incomplete}
-      - {lines: [*folder, "kubectl get service,ingress shop -o yaml > ~/shop/deploy/shop.yaml"], draws: incomplete}
+      - {lines: [*folder, "kubectl get deployment,service,ingress shop -o yaml > ~/shop/deploy/shop.yaml"], draws: address}
 
   - id: summary
     kind: text

@@ -162,7 +162,9 @@ struct SandboxCommand: ParsableCommand {
       "Your last sandbox, as you left it: \(count) events have happened. undo and back go into its past.\n",
       "这是你上次离开时的沙箱，已发生 \(count) 个事件。可用 undo 和 back 回到过去。\n")
     let advice = Text("To start over, quit and add --fresh.\n", "如需从头开始，请退出后加上 --fresh。\n")
-    return (opened.note == nil ? state[language] : "") + advice[language]
+    // An open incident has no past to go into, and shows its alert instead.
+    let showsState: Bool = opened.note == nil && !opened.driver.session.console.settings.hidesCauses
+    return (showsState ? state[language] : "") + advice[language]
   }
 
   /// Returns the world that `--world`, `--nodes`, `--kubernetes` and `--seed` describe.

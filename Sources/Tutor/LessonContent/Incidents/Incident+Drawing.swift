@@ -64,7 +64,10 @@ extension Incident {
     else { return .failure(.unanswered(customer.url)) }
     let path = RequestPath(of: replies, in: console)
     let recovery = Check(customer, like: replies + [later], path)
-    var random: Random = Random(seed: console.seed).derived(UInt64(earlier.count))
+    // Most sessions have the default seed, so each application gets a sequence of its own.
+    let names: String = customer.url.text + path.workloads.map { $0.name }.joined()
+    let stream: UInt64 = names.utf8.reduce(UInt64(earlier.count)) { $0 &* 31 &+ UInt64($1) }
+    var random: Random = Random(seed: console.seed).derived(stream)
     // New kinds come first, and then those that occurred the longest ago.
     let rows: [FaultTable.Row] = table.rows.shuffled(by: &random).sorted {
       earlier.lastIndex(of: $0.id) ?? -1 < earlier.lastIndex(of: $1.id) ?? -1

@@ -13,6 +13,8 @@ package struct IncidentFault: Sendable {
   package let hints: [Text]
   /// The step to study, as `LESSON@STEP`.
   package let step: String
+  /// True if the change also deletes the workload's pods, which would otherwise keep serving.
+  package fileprivate(set) var replacesPods: Bool = false
 
   fileprivate init(_ entry: Entry) throws(LessonProblem) {
     try entry.only("id", "target", "when", "change", "repair", "cause", "hints", "step")
@@ -37,14 +39,15 @@ package struct FaultTable: Sendable {
 
     /// Nil if the target lacks something that the row mentions.
     func fault(for target: FaultTarget) -> IncidentFault? {
-      var isComplete: Bool = true
+      var names: [String] = []
       let value: Value = entry.value.fillingVariables { name in
-        let found: String? = target.value(of: name)
-        isComplete = isComplete && found != nil
-        return found ?? ""
+        names.append(name)
+        return target.value(of: name) ?? ""
       }
-      guard isComplete else { return nil }
-      return try? IncidentFault(Entry(value: value, path: entry.path, file: entry.file))
+      guard names.allSatisfy({ target.value(of: $0) != nil }) else { return nil }
+      var fault = try? IncidentFault(Entry(value: value, path: entry.path, file: entry.file))
+      fault?.replacesPods = names.contains("replacePods")
+      return fault
     }
   }
 

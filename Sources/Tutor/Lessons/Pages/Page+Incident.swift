@@ -25,6 +25,13 @@ extension Page {
     say(.emphasis, Text("Postmortem (\(fault.id))", "故障复盘（\(fault.id)）")[language])
     let cause = Text("Cause: " + fault.cause.english, "原因：" + fault.cause.chinese)
     say(.text, Message(marked: cause))
+    if fault.replacesPods {
+      say(
+        .text,
+        Message(
+          "The old pods would have kept serving, but they were deleted too.",
+          "旧 Pod 本可以继续提供服务，但也被删除了。"))
+    }
     if let answer = incident.explanation {
       say(.text, Text("How it spread:", "影响如何扩散：")[language])
       for (number, link) in zip(1..., answer.spread(language, atMost: Self.mostLinks)) {
@@ -35,6 +42,8 @@ extension Page {
       }
       for evidence in answer.evidence { commandLine(evidence.command) }
     }
+    say(.text, Text("The full repair:", "完整的修复命令：")[language])
+    for line in fault.repair { commandLine(line) }
     let study: String = "open " + fault.step
     say(
       .note,

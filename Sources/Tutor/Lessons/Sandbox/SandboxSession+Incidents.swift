@@ -146,7 +146,8 @@ extension SandboxSession {
           return page.list(judgment.violations, hidesGoals: false, hiding: [])
         }
         page.say(
-          .text, Message("Requests still don't get the same responses as before:", "请求的响应仍与故障前不同："))
+          .text,
+          Message("Requests still don't get the same responses as before:", "请求还没有恢复到故障前的结果："))
         page.list(judgment.evidence(ofGoal: 0, hiding: []))
       }
     }
@@ -170,7 +171,6 @@ extension SandboxSession {
       write { $0.say(.note, note) }
     }
     replaceConsole(with: result.waited)
-    write { page in incident.fault.repair.forEach { page.commandLine($0) } }
     close(incident, afterWaiting: 0)
   }
 

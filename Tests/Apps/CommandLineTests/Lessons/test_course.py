@@ -38,8 +38,9 @@ def test_list_shows_tracks_and_prerequisites():
     core, deeper = run("lessons").stdout.split("Deeper lessons")
     row = r"(?m)^  ([a-z-]+) +\d+ min  "
     beginner = ["docker-and-kubernetes", "workloads", "manifests", "selectors", "services", "architecture", "ingress"]
+    beginner += ["ship-your-app"]
     assert re.findall(row, core) == beginner
-    assert re.findall(row, deeper) == LESSONS[7:]
+    assert re.findall(row, deeper) == LESSONS[8:]
     assert re.search(r"flannel .*after pod-network\)", deeper)
     assert not re.search(r"\b0\d\b", core + deeper)
 

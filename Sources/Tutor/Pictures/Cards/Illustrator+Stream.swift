@@ -68,7 +68,9 @@ extension Illustrator {
     }
     // A cluster IP exists only in the nodes' rules, so the customer sends from a node that works.
     let address: String = service.tree.text(at: ".spec.clusterIP")
-    let node: String? = world.kubelets.names.first { card(ofMachine: $0).health == .ok }
+    let node: String? =
+      world.kubelets.names.first { card(ofMachine: $0).health == .ok }
+      ?? world.kubelets.names.first { card(ofMachine: $0).health != .down }
     guard let node, !["", "None"].contains(address) else {
       customer.note(
         "", say("\(service.name) has no address to send to", "\(service.name) 没有可访问的地址"))

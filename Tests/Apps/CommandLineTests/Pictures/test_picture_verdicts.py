@@ -91,6 +91,8 @@ def test_a_stream_spreads_and_fails_with_the_pods(web):
     customer = page.customer(service=SERVICE)
     assert counts(customer) == (0, 12)
     assert headings(customer) == ["refused"]
+    page.type("kubectl cordon node-1 node-2 node-3")
+    assert counts(page.customer(service=SERVICE)) == (0, 12)
 
 
 def test_a_stream_leaves_no_trace(web):

@@ -31,7 +31,7 @@ enum Disruption: String, CaseIterable, Sendable {
   func failure(of customer: Customer, _ path: RequestPath, in judged: JudgedState) -> Failure? {
     switch self {
     case .rollout: Self.failureInRollout(customer, path, judged)
-    case .nodeLoss: path.nodes.lazy.compactMap { Self.failure(customer, losing: $0, judged) }.first
+    case .nodeLoss: Self.failureInNodeLoss(customer, path, judged)
     }
   }
 
@@ -47,24 +47,30 @@ enum Disruption: String, CaseIterable, Sendable {
           ? "kubectl delete --now --wait=false " + name : "kubectl rollout restart " + name
       ])
     }
-    let references: [String] = path.workloads.map {
-      "\($0.namespace):\($0.resource.cliName)/\($0.name)"
-    }
     let start: Instant = copy.console.world.now
     var doneAt: Instant?
     return stream(customer, in: copy.console) { console in
       let now: Instant = console.world.now
-      if doneAt == nil, now > start + .seconds(1),
-        references.allSatisfy({ console.isRolledOut($0, replicas: nil) })
-      {
-        doneAt = now
-      }
+      if doneAt == nil, now > start + .seconds(1), path.isRolledOut(in: console) { doneAt = now }
       // The last old pod may take its requests with it.
       return now < (doneAt.map { $0 + .seconds(3) } ?? start + longestRollout)
     } moment: { now in
       let seconds: Int64 = (now - start).count / 1_000
       return Text("\(seconds) s into another rollout", "再次滚动更新的第 \(seconds) 秒")
     }
+  }
+
+  private static func failureInNodeLoss(
+    _ customer: Customer, _ path: RequestPath, _ judged: JudgedState
+  ) -> Failure? {
+    // A rollout in progress has extra pods, which would hide a single point of failure.
+    var copy: JudgedState = judged.detached
+    for _ in 0..<longestRollout.count / 10_000 where !path.isRolledOut(in: copy.console) {
+      copy.console.run(toward: copy.console.world.now + .seconds(10), atMost: 10_000)
+    }
+    let settled = RequestPath(of: customer.sample(in: copy.console), in: copy.console)
+    let nodes: [String] = settled.nodes.isEmpty ? path.nodes : settled.nodes
+    return nodes.lazy.compactMap { failure(customer, losing: $0, copy) }.first
   }
 
   private static func failure(_ customer: Customer, losing node: String, _ judged: JudgedState)
@@ -95,5 +101,13 @@ enum Disruption: String, CaseIterable, Sendable {
       if let failed { return Failure(reply: failed, moment: moment(sent), console: console) }
     }
     return nil
+  }
+}
+
+extension RequestPath {
+  fileprivate func isRolledOut(in console: Console) -> Bool {
+    workloads.allSatisfy {
+      console.isRolledOut("\($0.namespace):\($0.resource.cliName)/\($0.name)", replicas: nil)
+    }
   }
 }

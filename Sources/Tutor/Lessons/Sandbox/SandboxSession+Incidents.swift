@@ -205,10 +205,10 @@ extension SandboxSession {
 
   /// Keeps the learner's history and display settings.
   private mutating func replaceConsole(with other: Console) {
-    let (typed, settings): ([String], ConsoleSettings) = (console.typed, console.settings)
+    let before: Console = console
     console = other
-    console.typed = typed
-    console.settings = settings
+    console.typed = before.typed
+    console.settings = before.settings
     console.settings.hidesCauses = true
     incidents.hiddenSetups += 1
   }

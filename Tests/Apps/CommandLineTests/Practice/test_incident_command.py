@@ -16,7 +16,7 @@ PLAIN = APPLICATIONS["plain"]
 ROOTS = {
     "image-tag": "v9.9.9",
     "image-registry": "mirror.corp.invalid",
-    "wrong-image": "exit|runs no server|no sh",
+    "wrong-image": "exit|runs no server|image has no",
     "missing-program": "/opt/bin/start",
     "one-off-command": "Cache warmed|runs no server",
     "failing-init-container": "migrat",
@@ -113,7 +113,9 @@ def missed(results):
     return [(kind, root) for kind, root in results if not re.search(ROOTS[kind], root)]
 
 
-@pytest.mark.parametrize(("name", "seed"), [("plain", 3), ("stateful", 4), pytest.param("ingress", 5, marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    ("name", "seed"), [("plain", 3), ("stateful", 4), pytest.param("ingress", 5, marks=pytest.mark.slow)]
+)
 def test_incidents_break_the_application_are_repaired_and_do_not_repeat(name, seed):
     results = drill(name, 3, seed)
     assert len({kind for kind, _ in results}) == 3

@@ -5,7 +5,7 @@ questions:
   - id: source-to-cluster
     lesson: ship-your-app
     step: serve
-    topics: [workloads]
+    topics: [manifests]
     ask: {en: "How did you take an application from source to Kubernetes?", zh-Hans: "你是怎样把应用从源码部署到 Kubernetes 的？"}
     answer:
       en: "I wrote a Dockerfile, built the image and pushed it to a registry, with a new tag for each version. A Deployment runs it, a Service selects its pods, and an Ingress routes the public host name to that Service. The settings are environment variables in the pod template, so the same image runs everywhere. I keep the manifests beside the source, so I can recreate all of it."

@@ -193,4 +193,4 @@ revisions:
   - {subject: lesson-docker-and-kubernetes, number: 15, releases: [], contents: ["7353e5a0494b782812f3df768638dcc7","f3bb78ab7726254488897da9dc8f7650","b32f9ee3d737476011e27dfb73254995"]}
   - {subject: lesson-dns-and-network-policy, number: 5, releases: [], contents: ["155969194588d1ed87f16b97b96e3004"]}
   - {subject: lesson-ship-your-app, number: 1, releases: [], contents: ["7e64c7b21e85847f7329cb326a1ee8a9"]}
-  - {subject: interview, number: 15, releases: [], contents: ["fceb647934c346b4d626da84139d3176"]}
+  - {subject: interview, number: 16, releases: [], contents: ["f1cbe57d01283a13bd16e10c70480b0e"]}

@@ -33,7 +33,7 @@ package struct LessonRecording {
       rows += recorder.play(line, &session, at: now)
     }
     for (index, step) in lesson.steps.enumerated() {
-      if step.incident != nil { (session as? Walkthrough)?.currentTask?.solution.forEach(play) }
+      if step.incident != nil { session.asLesson?.currentTask?.solution.forEach(play) }
       for line in Self.lines(step, index, Self.answer(at: index, in: session), makesMistakes) {
         play(line)
       }

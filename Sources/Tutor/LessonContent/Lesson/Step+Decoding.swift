@@ -55,21 +55,25 @@ extension Step {
         throw entry.problem("a prediction needs an experiment: the commands that reveal the answer")
       }
       content = kind == .predict ? .predict(question) : .question(question)
-    case .task where entry["incident"] != nil:
-      try entry.only(Self.fields + ["points", "incident", "result"])
-      incident = (try entry.required("incident").webAddress(), try FaultTable(files))
+    case .task:
+      try entry.only(
+        Self.fields + Self.ownTaskFields + ["points", "incident", "diagnosis", "result"])
+      guard let url = entry["incident"] else {
+        content = .task(try Task(entry, isGuarded: files.isGuarded))
+        return
+      }
+      for name in Self.ownTaskFields { try entry[name]?.report("cannot be combined with incident") }
       // The drawn incident's task takes this one's place.
       let goal = Goal(Text("The incident is resolved.", "故障已解决。"), checks: [.never], line: line)
       content = .task(Task(goal: goal))
-    case .task:
-      try entry.only(
-        Self.fields + [
-          "points", "checks", "verify", "hints", "solution", "others", "attempts", "diagnosis",
-          "result", "waive",
-        ])
-      content = .task(try Task(entry, isGuarded: files.isGuarded))
+      incident = (try url.webAddress(), try FaultTable(files))
     }
   }
+
+  /// The fields of a task that an incident supplies itself.
+  private static let ownTaskFields: [String] = [
+    "checks", "verify", "hints", "solution", "others", "attempts", "waive",
+  ]
 
   /// The fields of every kind of step.
   private static let fields: [String] = [

@@ -19,6 +19,8 @@ package protocol LessonSession: Session {
   /// different input.
   func lessonList(_ saved: [String: CourseList.Progress]) -> String?
   var lessonPosition: LessonPosition? { get }
+  /// The current step's task, which for an incident is known only once the step has begun.
+  var currentTask: Task? { get }
   var stepResults: [StepResult] { get }
   /// The IDs of the scored steps whose solution has been shown.
   var viewedSolutions: [String] { get }

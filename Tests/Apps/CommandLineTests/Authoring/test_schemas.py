@@ -15,10 +15,11 @@ from support import DECODERS, ROOT, run, write
 CHECKS = {
     "object": "pod/a", "output": "a", "objects": "pods", "container": "pod/a", "backends": "svc/a", "quota": "a",
     "request": "http://a", "ingress": "a", "egress": "a", "rolledOut": "ds/a", "gone": "pods", "happened": [],
-    "routes": "a", "sourceRanges": "svc/a", "grantsOnlyTo": [], "permissions": "user/a",
+    "routes": "a", "sourceRanges": "svc/a", "grantsOnlyTo": [], "permissions": "user/a", "serves": "http://a",
 }  # fmt: skip
-# Generated files, and a mapping that has no schema of its own.
+# Generated files, a mapping that has no schema of its own, and incidents.yaml.
 WITHOUT_SCHEMA = ["format revisions", "subject number contents releases", "plain"]
+WITHOUT_SCHEMA += ["format faults", "id target when change repair cause hints step"]
 
 
 @cache

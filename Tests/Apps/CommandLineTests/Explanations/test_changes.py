@@ -277,6 +277,7 @@ def test_check_finds_a_pause_that_cannot_be_done():
 def test_the_course_teaches_by_walks():
     lessons = json.loads(run("lessons", "--json").stdout)["lessons"]
     walks = {lesson["id"]: lesson["walks"] for lesson in lessons}
+    assert walks.pop("ship-your-app") == 0, "in the final project, the learner makes every change"
     assert min(walks.values()) >= 2 and sum(walks.values()) >= 50
     assert (
         min(walks[name] for name in ["docker-and-kubernetes", "architecture", "selectors", "flannel", "ingress"]) >= 3

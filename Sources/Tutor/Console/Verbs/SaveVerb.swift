@@ -47,7 +47,7 @@ struct SaveVerb: ConsoleVerb {
 struct Saving: Sendable {
   let name: String
   let target: String
-  /// Each path is relative to the folder; it is empty if `name` is a file.
+  /// The files below the folder `name`, by relative path. A single file has one entry with no path.
   let files: [(path: String, text: String)]
   /// The index of the file that is being written.
   var index: Int = 0

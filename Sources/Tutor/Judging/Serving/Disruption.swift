@@ -20,11 +20,12 @@ enum Disruption: String, CaseIterable, Sendable {
     let console: Console
   }
 
-  /// The time between two requests of the stream.
+  /// The time from one request to the next during a disruption.
   private static let interval = Milliseconds(500)
   /// A Deployment's default progress deadline.
   private static let longestRollout = Milliseconds.seconds(600)
-  /// A node is marked as not ready within 55 s, and its pods are evicted only after five more minutes.
+  /// When requests are sent, in seconds after a node is lost: after its pods have left their Services
+  /// (about 55 s), and long before they are replaced (300 s later).
   private static let watchedAfterLoss: (from: Int64, to: Int64) = (60, 70)
 
   /// Nil if every request is served.

@@ -94,7 +94,7 @@ struct FaultTarget {
       ? "\(kubectl) scale \(object) --replicas=0; sleep 1; \(deletion); "
         + "\(kubectl) scale \(object) --replicas=\(values["replicas"] ?? "1")"
       : deletion
-    // A StatefulSet does not replace a pod that has never been ready.
+    // After a repair, a StatefulSet's rollout still waits for the broken pod, so delete that pod.
     values["resumePods"] = workload.resource.plural == "statefulsets" ? deletion : ""
   }
 

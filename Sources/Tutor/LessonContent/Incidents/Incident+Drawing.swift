@@ -22,7 +22,7 @@ extension Incident {
   /// The seconds after a change at which requests may begin to fail. A node takes the longer time to
   /// be marked as not ready.
   private static let onsets: [Int64] = [30, 70]
-  /// The seconds after which a state must be the same, to count as steady.
+  /// A URL must still work, or still fail, this many seconds later. That rules out a passing state.
   private static let steadyTime: Int64 = 61
 
   /// Finds a fault that breaks an application, by trying the faults on copies of the world.
@@ -33,7 +33,7 @@ extension Incident {
   package static func draw(
     from table: FaultTable, on url: WebAddress?, in console: Console, after earlier: [String]
   ) -> Result<Incident, Obstacle> {
-    // `kubestep check` must not audit these commands as if the author had written them.
+    // Turn the command log off, or `kubestep check` would blame the author for a failed trial.
     CommandLog.$current.withValue(nil) {
       guard console.records(ofKind: "pods").count <= mostPods else {
         return .failure(.tooManyPods(limit: mostPods))

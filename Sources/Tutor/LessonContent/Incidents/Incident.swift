@@ -21,7 +21,7 @@ package struct Incident: Sendable {
   /// The console at the start. Its history begins after the fault.
   @Shared package var broken: Console
 
-  /// The guards compare with the world before the fault, which a repair should bring back.
+  /// The shared guards, whose baseline is the world before the fault and not the broken one.
   package var guards: SharedGuards {
     SharedGuards(.guarded, solutions: [[]], start: DeferredConsole { [self] in healthy }) {
       JudgedState($0)
@@ -68,6 +68,6 @@ extension Check {
 }
 
 extension Console {
-  /// Lets time pass, with a bound on the work for a cluster under load.
+  /// Advances simulated time to `end`. A busy cluster stops earlier, at the limit on events.
   package mutating func pass(until end: Instant) { run(toward: end, atMost: 200_000) }
 }

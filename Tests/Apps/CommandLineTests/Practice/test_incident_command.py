@@ -122,6 +122,21 @@ def test_incidents_break_the_application_are_repaired_and_do_not_repeat(name, se
     assert missed(results) == []
 
 
+@pytest.mark.parametrize(
+    ("name", "kind"),
+    [
+        ("plain", "quota"),
+        ("plain", "kube-proxy-stopped"),
+        ("daemon", "kube-proxy-image"),
+        ("ingress", "ingress-host"),
+    ],
+)
+def test_why_finds_a_refused_pod_stale_rules_and_a_changed_host(faults, name, kind):
+    faults(kind)
+    results = drill(name, 1, 1)
+    assert results[0][0] == kind and missed(results) == []
+
+
 @pytest.mark.full
 def test_300_incidents_on_ten_applications_include_every_kind():
     results = [found for seed, name in enumerate(APPLICATIONS, 1) for found in drill(name, 30, seed)]
